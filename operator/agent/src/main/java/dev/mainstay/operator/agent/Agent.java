@@ -13,9 +13,9 @@ import dev.mainstay.operator.agent.handover.HandoverToKubeVip;
 import dev.mainstay.operator.agent.handover.KeepalivedShutdown;
 import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HttpResponses;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.redirect.Redirect;
 import dev.mainstay.operator.agent.report.ConnectionLoads;
@@ -52,7 +52,7 @@ public final class Agent {
   /** A round has a dozen parts, and most of them take less than a millisecond. */
   private static final int LONG_PART_MILLIS = 20;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final ConfigFolder source;
   private final HostFiles host;
   private final LocalHealthChecks healthChecks;
@@ -94,7 +94,7 @@ public final class Agent {
 
   /** {@code arp}: makes a socket for each rule, because each one reads its own replies. */
   public Agent(
-      Machine machine,
+      EndpointAgentContext machine,
       ConfigFolder source,
       HostFiles host,
       SourceWatch sources,

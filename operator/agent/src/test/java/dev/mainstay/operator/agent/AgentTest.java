@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeArp;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.report.HostFiles;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -44,7 +44,7 @@ class AgentTest {
   }
 
   private void restart() throws IOException {
-    Machine machine = node.machine(run);
+    EndpointAgentContext machine = node.machine(run);
     agent =
         new Agent(
             machine,

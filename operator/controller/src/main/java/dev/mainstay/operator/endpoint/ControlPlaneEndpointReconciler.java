@@ -6,10 +6,10 @@ import dev.mainstay.operator.endpoint.cluster.Allocations;
 import dev.mainstay.operator.endpoint.cluster.Applier;
 import dev.mainstay.operator.endpoint.cluster.ClusterFacts;
 import dev.mainstay.operator.endpoint.cluster.Departures;
+import dev.mainstay.operator.endpoint.cluster.EndpointFactsReader;
+import dev.mainstay.operator.endpoint.cluster.EndpointFactsReader.ClusterSources;
+import dev.mainstay.operator.endpoint.cluster.EndpointFactsReader.Probes;
 import dev.mainstay.operator.endpoint.cluster.FormerKubeVip;
-import dev.mainstay.operator.endpoint.cluster.Gatherer;
-import dev.mainstay.operator.endpoint.cluster.Gatherer.ClusterSources;
-import dev.mainstay.operator.endpoint.cluster.Gatherer.Probes;
 import dev.mainstay.operator.endpoint.cluster.Leases;
 import dev.mainstay.operator.endpoint.cluster.NamedServers;
 import dev.mainstay.operator.endpoint.cluster.PodRefusals;
@@ -19,7 +19,7 @@ import dev.mainstay.operator.endpoint.cluster.ServiceStore;
 import dev.mainstay.operator.endpoint.cluster.Sources;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.gate.AddressConflicts;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.gate.EditPolicy;
@@ -56,7 +56,7 @@ import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Reminders;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
@@ -107,7 +107,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final UnknownAnnotations annotations;
   private final Map<String, EndpointState> states = new ConcurrentHashMap<>();
   private final Allocations allocations;
-  private @Nullable Gatherer gatherer;
+  private @Nullable EndpointFactsReader gatherer;
   private @Nullable ServiceKeeper serviceKeeper;
 
   public ControlPlaneEndpointReconciler(EndpointDependencies dependencies) {
@@ -190,7 +190,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
             dependencies.observer(),
             dependencies.pace());
     gatherer =
-        new Gatherer(
+        new EndpointFactsReader(
             new Departures(dependencies.nodes()),
             new PodRefusals(dependencies.client(), dependencies.namespace(), dependencies.clock()),
             sources,
@@ -229,7 +229,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       return UpdateControl.noUpdate();
     }
     EndpointState state = state(endpoint);
-    Snapshot snapshot =
+    EndpointFacts snapshot =
         Objects.requireNonNull(gatherer).gather(statuses.complete(endpoint), state.gather());
     if (!endpoint.getSpec().paused()) {
       nudgeLateNodes(snapshot, state);
@@ -254,7 +254,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   }
 
   private UpdateControl<ControlPlaneEndpoint> writeStatus(
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       EndpointState state,
       Outcome outcome,
       ControlPlaneEndpoint endpoint,
@@ -278,12 +278,12 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   }
 
   private UpdateControl<ControlPlaneEndpoint> report(
-      Snapshot snapshot, EndpointState state, Outcome outcome) {
+      EndpointFacts snapshot, EndpointState state, Outcome outcome) {
     answerDrainGuard(snapshot, node -> DrainProgress.of(snapshot, outcome, node));
     return reporter.report(snapshot, state.report(), outcome);
   }
 
-  private void answerDrainGuard(Snapshot snapshot, Function<String, Progress> progress) {
+  private void answerDrainGuard(EndpointFacts snapshot, Function<String, Progress> progress) {
     String node = snapshot.drain().permit().orElse(null);
     if (node != null) {
       dependencies
@@ -293,7 +293,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     }
   }
 
-  private void nudgeLateNodes(Snapshot snapshot, EndpointState state) {
+  private void nudgeLateNodes(EndpointFacts snapshot, EndpointState state) {
     state
         .reminders()
         .due(Reminders.late(snapshot.nodeConfigs(), snapshot.running()))
@@ -304,7 +304,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         .forEach(node -> applier.nudgeLoadBalancers(snapshot, node));
   }
 
-  private Verdict checkGates(Snapshot snapshot, EndpointPlan plan, ServiceOutcome service) {
+  private Verdict checkGates(EndpointFacts snapshot, EndpointPlan plan, ServiceOutcome service) {
     return Verdict.strictest(
         List.of(
             // This check comes first: waiting for agents starts them, and they need ports.
@@ -332,7 +332,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
 
   /** Does one step of the removal, or nothing if only other controllers' finalizers are left. */
   private UpdateControl<ControlPlaneEndpoint> removeDataPlane(
-      Snapshot snapshot, EndpointState state) {
+      EndpointFacts snapshot, EndpointState state) {
     ServiceOutcome service =
         Remover.removes(snapshot.endpoint())
             ? Objects.requireNonNull(serviceKeeper).reconcile(snapshot, true)
@@ -351,7 +351,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     }
     EndpointReason reason =
         snapshot.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
-    var step = new Step.Wait(reason, waiting.get());
+    var step = new RolloutStep.Wait(reason, waiting.get());
     return report(
             snapshot, state, new Outcome(snapshot.plan(), Rendering.NONE, step, null, service))
         .rescheduleAfter(WHILE_REMOVING);
@@ -359,7 +359,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
 
   /** Decides the next step, and applies it unless the verdict or spec.paused forbids that. */
   private Outcome applyNextStep(
-      Snapshot snapshot, EndpointState state, EndpointPlan plan, Verdict verdict) {
+      EndpointFacts snapshot, EndpointState state, EndpointPlan plan, Verdict verdict) {
     boolean refused = plan.slot() < 0 || verdict instanceof Verdict.Reject;
     Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(snapshot, plan);
     if (refused || NextStep.waits(verdict, snapshot)) {
@@ -407,20 +407,22 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
         plan.allocation(),
         wanted,
         outcome.step());
-    if (outcome.step() instanceof Step.WriteConfig w && snapshot.former().kubeVip() == null) {
+    if (outcome.step() instanceof RolloutStep.WriteConfig w
+        && snapshot.former().kubeVip() == null) {
       recordAdoption(snapshot, w.node());
     }
     return outcome;
   }
 
-  private Verdict dryRun(Snapshot snapshot, Map<Component, Workload> wanted, Component component) {
+  private Verdict dryRun(
+      EndpointFacts snapshot, Map<Component, Workload> wanted, Component component) {
     DaemonSet live = snapshot.daemonSets().get(component);
     return dryRuns.mayReplacePodOf(
         live != null ? live : Objects.requireNonNull(wanted.get(component)).daemonSet());
   }
 
   /** Records an Event for each virtual IP that the node had before Mainstay and keeps. */
-  private void recordAdoption(Snapshot snapshot, String node) {
+  private void recordAdoption(EndpointFacts snapshot, String node) {
     snapshot.former().nodes().keySet().stream()
         .filter(address -> snapshot.former().of(address).contains(node))
         .filter(address -> !snapshot.served().contains(address))
@@ -435,8 +437,8 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
                             .formatted(address, node)));
   }
 
-  private static Step numbersTaken(String name, String other) {
-    return new Step.Wait(
+  private static RolloutStep numbersTaken(String name, String other) {
+    return new RolloutStep.Wait(
         EndpointReason.ROLLING,
         "ControlPlaneEndpoint %1$s: ControlPlaneEndpoint %2$s has taken the same ports or VRRP router id"
                 .formatted(name, other)

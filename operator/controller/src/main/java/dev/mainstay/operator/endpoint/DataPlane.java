@@ -9,7 +9,7 @@ import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet.Twin;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.kubevip.BgpProvider;
@@ -69,7 +69,7 @@ record DataPlane(
   }
 
   /** The one that moves them now. kube-vip counts as soon as an agent keeps an address for it. */
-  Provider running(Snapshot snapshot) {
+  Provider running(EndpointFacts snapshot) {
     return snapshot.runsFurther() || snapshot.keepsAddress()
         ? kubeVip(snapshot.spec())
         : new KeepalivedProvider();
@@ -82,7 +82,7 @@ record DataPlane(
         : new BgpProvider(images.kubeVip(), bgp);
   }
 
-  Rendering rendering(Snapshot snapshot, EndpointPlan plan) {
+  Rendering rendering(EndpointFacts snapshot, EndpointPlan plan) {
     return new Rendering(
         plan.backends().isEmpty() ? "" : HaproxyRenderer.render(plan),
         new ServerList(plan.backends()),
@@ -96,7 +96,7 @@ record DataPlane(
    * no API server.
    */
   Map<Component, Workload> workloads(
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       Cache cache,
       EndpointPlan plan,
       Rendering rendering,
@@ -138,18 +138,18 @@ record DataPlane(
   }
 
   /** Settings of the pods on nodes that should run VRRP, and on nodes that still do. */
-  ChildSettings settings(Snapshot snapshot, EndpointPlan plan) {
+  ChildSettings settings(EndpointFacts snapshot, EndpointPlan plan) {
     Set<String> seated = new TreeSet<>(plan.candidates());
     seated.addAll(snapshot.nodeConfigs().keySet());
     return settings(snapshot, plan.slot(), seated);
   }
 
   /** Settings for an endpoint that is being removed: no node keeps its pods. */
-  ChildSettings settingsOnRemoval(Snapshot snapshot) {
+  ChildSettings settingsOnRemoval(EndpointFacts snapshot) {
     return settings(snapshot, snapshot.allocation().slot(), Set.of());
   }
 
-  private ChildSettings settings(Snapshot snapshot, int slot, Set<String> seated) {
+  private ChildSettings settings(EndpointFacts snapshot, int slot, Set<String> seated) {
     ControlPlaneEndpointSpec spec = snapshot.spec();
     return new ChildSettings(
         snapshot.name(),
@@ -167,7 +167,7 @@ record DataPlane(
   /**
    * Also while the nodes change to kube-vip, until the last keepalived has given its addresses up.
    */
-  private static boolean runsKeepalived(Snapshot snapshot) {
+  private static boolean runsKeepalived(EndpointFacts snapshot) {
     return snapshot.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
         || NodeConfig.any(
             snapshot.nodeConfigs().values(),

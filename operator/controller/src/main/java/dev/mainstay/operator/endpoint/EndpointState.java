@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.endpoint.cluster.Drift;
-import dev.mainstay.operator.endpoint.cluster.Gatherer.GatherMemory;
+import dev.mainstay.operator.endpoint.cluster.EndpointFactsReader.GatherMemory;
 import dev.mainstay.operator.endpoint.cluster.Remover.RemovalMemory;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Timer;

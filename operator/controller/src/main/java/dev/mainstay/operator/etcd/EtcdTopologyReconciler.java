@@ -13,7 +13,7 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.repair.io.RepairController;
 import dev.mainstay.operator.etcd.report.StatusFactory;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Pace;
@@ -194,7 +194,8 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     var repair = repairs.plan(topology, drain.status());
     var recovery = recoveryFiles.plan(seen.map(s -> s.view().latest().nodes()).orElse(List.of()));
     status = factory.withBackups(status, backup.status(), topology.getMetadata().getGeneration());
-    var steps = List.of(drain, repair, backup, recovery, Step.warning(failedSteps.get(name)));
+    var steps =
+        List.of(drain, repair, backup, recovery, FeaturePlan.warning(failedSteps.get(name)));
     List<Warning> ofBackups =
         backup.status() == null ? List.of() : backup.status().conditions().warnings();
     return Plan.of(status.withRepairs(repair.status()), List.copyOf(steps), ofBackups);

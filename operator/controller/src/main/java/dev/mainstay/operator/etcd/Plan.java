@@ -6,7 +6,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.etcd.report.History;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The status that one reconcile writes, and the steps that follow it. */
-record Plan(EtcdTopologyStatus status, List<Step<?>> steps) {
+record Plan(EtcdTopologyStatus status, List<FeaturePlan<?>> steps) {
   /** {@code others}: warnings that are already in the message of another condition than Ready. */
-  static Plan of(EtcdTopologyStatus status, List<Step<?>> steps, List<Warning> others) {
+  static Plan of(EtcdTopologyStatus status, List<FeaturePlan<?>> steps, List<Warning> others) {
     String suffix = Warnings.suffix(warnings(steps).toList());
     return new Plan(
         status
@@ -30,7 +30,7 @@ record Plan(EtcdTopologyStatus status, List<Step<?>> steps) {
         steps);
   }
 
-  private static Stream<Warning> warnings(List<Step<?>> steps) {
+  private static Stream<Warning> warnings(List<FeaturePlan<?>> steps) {
     return steps.stream().flatMap(step -> step.warnings().stream());
   }
 
@@ -40,7 +40,7 @@ record Plan(EtcdTopologyStatus status, List<Step<?>> steps) {
   }
 
   boolean mustWrite() {
-    return steps.stream().anyMatch(Step::mustWrite);
+    return steps.stream().anyMatch(FeaturePlan::mustWrite);
   }
 
   Optional<Duration> again() {

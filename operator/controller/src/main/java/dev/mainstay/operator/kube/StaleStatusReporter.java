@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.EtcdReason;
@@ -13,7 +14,6 @@ import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Timestamps;
-import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
@@ -75,9 +75,9 @@ public record StaleStatusReporter(KubernetesClient client, EventRecorder events,
     List<Condition> others = recent ? edit.conditions() : withdraw(edit, reason, message);
     var conditions =
         new ConditionSet(others, topology.getMetadata().getGeneration(), clock)
-            .put(ConditionType.READY, Truth.FALSE, reason, message + notes)
-            .put(ConditionType.RECONCILING, Truth.TRUE, reason, message)
-            .put(ConditionType.DISRUPTION_ALLOWED, Truth.UNKNOWN, reason, message);
+            .put(ConditionType.READY, ConditionStatus.FALSE, reason, message + notes)
+            .put(ConditionType.RECONCILING, ConditionStatus.TRUE, reason, message)
+            .put(ConditionType.DISRUPTION_ALLOWED, ConditionStatus.UNKNOWN, reason, message);
     var _ = write(edit, conditions.toList(), reason, message);
   }
 
@@ -106,7 +106,7 @@ public record StaleStatusReporter(KubernetesClient client, EventRecorder events,
         || c.reason().equals(EndpointReason.SPEC_UNREADABLE.text())
         // Its reason tells the next leader who writes the Service default/kubernetes.
         || (c.type().equals(ConditionType.SERVICE_USES_ENDPOINT.text())
-            && !c.status().equals(Truth.TRUE.text()));
+            && !c.status().equals(ConditionStatus.TRUE.text()));
   }
 
   /**
@@ -123,7 +123,7 @@ public record StaleStatusReporter(KubernetesClient client, EventRecorder events,
   }
 
   private Condition unknown(Condition old, Reason reason, String message) {
-    String unknown = Truth.UNKNOWN.text();
+    String unknown = ConditionStatus.UNKNOWN.text();
     String since =
         old.status().equals(unknown)
             ? old.lastTransitionTime()

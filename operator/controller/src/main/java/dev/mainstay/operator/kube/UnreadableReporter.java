@@ -2,10 +2,10 @@ package dev.mainstay.operator.kube;
 
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
-import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Clock;
@@ -21,14 +21,14 @@ public record UnreadableReporter(KubernetesClient client, EventRecorder events, 
 
   private static final String NOT_CHECKED =
       "This is not checked while the spec cannot be read. See the condition Stalled.";
-  private static final Map<ConditionType, Truth> VERDICT =
+  private static final Map<ConditionType, ConditionStatus> VERDICT =
       Map.of(
           ConditionType.STALLED,
-          Truth.TRUE,
+          ConditionStatus.TRUE,
           ConditionType.READY,
-          Truth.FALSE,
+          ConditionStatus.FALSE,
           ConditionType.RECONCILING,
-          Truth.FALSE);
+          ConditionStatus.FALSE);
 
   /**
    * Does nothing if the status says so already, or if the resource has changed since it was read.
@@ -55,7 +55,7 @@ public record UnreadableReporter(KubernetesClient client, EventRecorder events, 
     Stream.of(ConditionType.values())
         .filter(type -> !VERDICT.containsKey(type))
         .filter(type -> before.stream().anyMatch(old -> old.type().equals(type.text())))
-        .forEach(type -> conditions.put(type, Truth.UNKNOWN, REASON, NOT_CHECKED));
+        .forEach(type -> conditions.put(type, ConditionStatus.UNKNOWN, REASON, NOT_CHECKED));
     VERDICT.forEach((type, truth) -> conditions.put(type, truth, REASON, message));
     // Nobody would renew a later release's conditions, and they count towards the CRD's limit.
     return conditions.toList().stream().filter(c -> c.reason().equals(REASON.text())).toList();

@@ -2,7 +2,7 @@ package dev.mainstay.operator.pool;
 
 import dev.mainstay.operator.pool.plan.Pool;
 import dev.mainstay.operator.pool.report.PoolState;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -43,7 +43,9 @@ public final class PoolMetrics {
       counts.add(MultiGauge.Row.of(pool.and("state", "used"), state.users().size()));
       counts.add(MultiGauge.Row.of(pool.and("state", "free"), state.free()));
       state.holdings().stream()
-          .filter(holding -> !state.pool().borrows() && holding.line().truth() != Truth.UNKNOWN)
+          .filter(
+              holding ->
+                  !state.pool().borrows() && holding.line().truth() != ConditionStatus.UNKNOWN)
           .forEach(
               h ->
                   held.add(

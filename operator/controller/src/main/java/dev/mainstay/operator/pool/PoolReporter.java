@@ -16,9 +16,9 @@ import dev.mainstay.operator.pool.report.PoolState;
 import dev.mainstay.operator.pool.report.PoolStatusFactory;
 import dev.mainstay.operator.pool.report.ServiceUpdate;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.PoolReason;
-import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -143,8 +143,8 @@ record PoolReporter(
     return Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L);
   }
 
-  private void record(HasMetadata object, Line line) {
-    if (line.truth() == Truth.TRUE) {
+  private void record(HasMetadata object, ConditionResult line) {
+    if (line.truth() == ConditionStatus.TRUE) {
       events.normal(object, line.reason(), line.message());
     } else {
       events.warning(object, line.reason(), line.message());

@@ -22,7 +22,7 @@ import dev.mainstay.operator.etcd.monitor.MonitorDependencies;
 import dev.mainstay.operator.etcd.monitor.StateFile;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.PeriodicTask;
@@ -77,7 +77,7 @@ final class Probes implements AutoCloseable {
   private final PeriodicTask componentChecks;
   private final TokenWatch tokens;
   final MetricsPort etcdMetrics;
-  final CureNotes cures;
+  final NoSpaceRecoveryNotes cures;
   final EtcdMonitors etcd;
   final Supplier<String> recoveryFileProblem;
   final RecoveryFileProblems recoveryFiles;
@@ -144,12 +144,13 @@ final class Probes implements AutoCloseable {
             threads,
             nanos);
     cures =
-        new CureNotes(
+        new NoSpaceRecoveryNotes(
             settings.stateDir(),
             json,
             address ->
                 IpAddress.parse(address)
-                    .flatMap(at -> fetcher.text(at, settings.httpPort(), CureNotes.PATH)));
+                    .flatMap(
+                        at -> fetcher.text(at, settings.httpPort(), NoSpaceRecoveryNotes.PATH)));
     etcd =
         new EtcdMonitors(
             new MonitorDependencies(

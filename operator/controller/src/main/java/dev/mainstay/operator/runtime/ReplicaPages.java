@@ -4,7 +4,7 @@ import dev.mainstay.operator.endpoint.observe.ComponentWatch;
 import dev.mainstay.operator.endpoint.report.EndpointMetrics;
 import dev.mainstay.operator.etcd.client.MetricsPort;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import dev.mainstay.operator.protocol.restore.RestoreScript;
@@ -77,7 +77,7 @@ record ReplicaPages(
         .text(MetricsPort.PATH, probes.etcdMetrics::excerpt)
         .text(RecoveryFileProblems.PATH, probes.recoveryFileProblem)
         .text(RestoreScript.PAGE, RestoreScript::text)
-        .json(CureNotes.PATH, probes.cures::page)
+        .json(NoSpaceRecoveryNotes.PATH, probes.cures::page)
         .json(ComponentWatch.PATH, probes.components::page)
         .json("/observations", reports::observations)
         .report(

@@ -21,7 +21,7 @@ public interface AddressSurvival {
 
   /** Whether the virtual IPs survive, or already work without this node's API server. */
   default boolean doesWithout(String node, Set<String> leaving) {
-    return ifLost(node, leaving).survives() == Truth.TRUE;
+    return ifLost(node, leaving).survives() == ConditionStatus.TRUE;
   }
 
   /** Names of the nodes that may hold virtual IPs. They need not run a member of etcd. */
@@ -36,7 +36,7 @@ public interface AddressSurvival {
    * @param message why the addresses may be lost, without numbers that change; empty if they
    *     survive
    */
-  record Outlook(Truth survives, String message) {
-    public static final Outlook SURVIVES = new Outlook(Truth.TRUE, "");
+  record Outlook(ConditionStatus survives, String message) {
+    public static final Outlook SURVIVES = new Outlook(ConditionStatus.TRUE, "");
   }
 }

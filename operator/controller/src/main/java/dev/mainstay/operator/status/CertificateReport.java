@@ -14,12 +14,12 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
   private static final int NAMED = 6;
 
   /** The condition CertificatesValid of an endpoint. No text changes from day to day. */
-  public Line line() {
+  public ConditionResult line() {
     List<CertificateDate> due = byExpiry().stream().filter(date -> date.due(now)).toList();
     if (!due.isEmpty()) {
       String more = due.size() > NAMED ? "The status page lists more. " : "";
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           reason(due),
           due.stream().limit(NAMED).map(this::expiry).collect(Collectors.joining())
               + more
@@ -28,11 +28,12 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
               + notChecked());
     }
     if (!read.anyServed()) {
-      return Line.unknown("No API server has presented its certificate. " + notChecked());
+      return ConditionResult.unknown(
+          "No API server has presented its certificate. " + notChecked());
     }
-    return new Line(
-        Truth.TRUE,
-        EndpointReason.CERTIFICATES_VALID,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
+        EndpointReason.VALID,
         "No certificate expires before %s among these: %s. %s"
             .formatted(
                 byExpiry().getFirst().notAfter(),
@@ -42,13 +43,15 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
 
   /** For the top of a page; empty while nothing has to be renewed. */
   public Optional<String> warning() {
-    Line line = line();
+    ConditionResult line = line();
     boolean expired = line.reason() == EndpointReason.CERTIFICATE_EXPIRED;
     String headline =
         expired
             ? "CERTIFICATES HAVE EXPIRED, so new connections that need them fail. "
             : "CERTIFICATES EXPIRE SOON. ";
-    return line.truth() == Truth.FALSE ? Optional.of(headline + line.message()) : Optional.empty();
+    return line.truth() == ConditionStatus.FALSE
+        ? Optional.of(headline + line.message())
+        : Optional.empty();
   }
 
   /** All dates, for a terminal. */

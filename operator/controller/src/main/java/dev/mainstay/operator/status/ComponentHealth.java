@@ -26,12 +26,14 @@ public record ComponentHealth(Map<String, Map<ControlPlaneComponent, ComponentSt
   }
 
   /** A component that has never answered on any node may have another port, so it is unknown. */
-  public Truth runs(ControlPlaneComponent component, String node) {
+  public ConditionStatus runs(ControlPlaneComponent component, String node) {
     ComponentState state = state(component, node);
     if (state.runs()) {
-      return Truth.TRUE;
+      return ConditionStatus.TRUE;
     }
-    return state.failed() && hasAnswered(component) ? Truth.FALSE : Truth.UNKNOWN;
+    return state.failed() && hasAnswered(component)
+        ? ConditionStatus.FALSE
+        : ConditionStatus.UNKNOWN;
   }
 
   /** The components that are seen to run nowhere else, if those in {@code leaving} go down. */
@@ -56,24 +58,24 @@ public record ComponentHealth(Map<String, Map<ControlPlaneComponent, ComponentSt
   }
 
   /** The condition ComponentsHealthy. A short restart does not change it. */
-  public Line line() {
+  public ConditionResult line() {
     if (nodes.isEmpty()) {
-      return Line.unknown("Scheduler and controller manager have not been checked yet.");
+      return ConditionResult.unknown("Scheduler and controller manager have not been checked yet.");
     }
     String counts =
         Stream.of(ControlPlaneComponent.values())
             .map(this::sentence)
             .collect(Collectors.joining(" "));
-    if (any(Truth.FALSE)) {
-      return new Line(
-          Truth.FALSE,
+    if (any(ConditionStatus.FALSE)) {
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.COMPONENT_DOWN,
           counts
               + " Where one is down, find its container with crictl ps -a, and read crictl logs ID.");
     }
-    return any(Truth.UNKNOWN)
-        ? Line.unknown(counts + " See docs/conditions.md.")
-        : new Line(Truth.TRUE, EndpointReason.ALL_ANSWER, counts);
+    return any(ConditionStatus.UNKNOWN)
+        ? ConditionResult.unknown(counts + " See docs/conditions.md.")
+        : new ConditionResult(ConditionStatus.TRUE, EndpointReason.ALL_ANSWER, counts);
   }
 
   private String sentence(ControlPlaneComponent component) {
@@ -84,21 +86,21 @@ public record ComponentHealth(Map<String, Map<ControlPlaneComponent, ComponentSt
     return "%s runs on %d of %d nodes%s%s."
         .formatted(
             component.text(),
-            where(component, Truth.TRUE).size(),
+            where(component, ConditionStatus.TRUE).size(),
             nodes.size(),
-            clause("; down on ", where(component, Truth.FALSE)),
-            clause("; not known on ", where(component, Truth.UNKNOWN)));
+            clause("; down on ", where(component, ConditionStatus.FALSE)),
+            clause("; not known on ", where(component, ConditionStatus.UNKNOWN)));
   }
 
   private static String clause(String start, List<String> names) {
     return names.isEmpty() ? "" : start + String.join(", ", names);
   }
 
-  private boolean any(Truth runs) {
+  private boolean any(ConditionStatus runs) {
     return Stream.of(ControlPlaneComponent.values()).anyMatch(c -> !where(c, runs).isEmpty());
   }
 
-  private List<String> where(ControlPlaneComponent component, Truth runs) {
+  private List<String> where(ControlPlaneComponent component, ConditionStatus runs) {
     return nodes.keySet().stream().filter(node -> runs(component, node) == runs).sorted().toList();
   }
 

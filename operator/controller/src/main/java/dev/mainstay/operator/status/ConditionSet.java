@@ -28,7 +28,8 @@ public final class ConditionSet {
    * Sets a condition. The transition time changes only with the status, not with the reason or
    * message.
    */
-  public ConditionSet put(ConditionType type, Truth truth, Reason reason, String message) {
+  public ConditionSet put(
+      ConditionType type, ConditionStatus truth, Reason reason, String message) {
     Condition old = byType.get(type.text());
     String since =
         old != null && old.status().equals(truth.text())
@@ -46,7 +47,7 @@ public final class ConditionSet {
     return this;
   }
 
-  public ConditionSet put(ConditionType type, Line line) {
+  public ConditionSet put(ConditionType type, ConditionResult line) {
     return put(type, line.truth(), line.reason(), line.message());
   }
 
@@ -54,7 +55,7 @@ public final class ConditionSet {
   public boolean knows(ConditionType type) {
     Condition old = byType.get(type.text());
     return old != null
-        && !old.status().equals(Truth.UNKNOWN.text())
+        && !old.status().equals(ConditionStatus.UNKNOWN.text())
         && old.observedGeneration() == generation;
   }
 

@@ -23,7 +23,7 @@ public enum EtcdReason implements Reason {
   CREDENTIALS_REJECTED("CredentialsRejected"),
   UNREACHABLE("Unreachable"),
   NO_MEMBERS_LISTED("NoMembersListed"),
-  NO_NODES("NoNodesSelected"),
+  NO_NODES_SELECTED("NoNodesSelected"),
   STALE_OBSERVATION("StaleObservation"),
   // FaultTolerant.
   TOLERANCE_SUFFICIENT("ToleranceSufficient"),
@@ -32,7 +32,7 @@ public enum EtcdReason implements Reason {
   SINGLE_MEMBER("SingleMember"),
   TWO_MEMBERS("TwoMembers"),
   MEMBERS_UNKNOWN("MembersUnknown"),
-  ZONE_LOSS("ZoneSinglePointOfFailure"),
+  ZONE_SINGLE_POINT_OF_FAILURE("ZoneSinglePointOfFailure"),
   // MembersHealthy.
   ALL_PARTICIPATING("AllParticipating"),
   MEMBER_UNREACHABLE("MemberUnreachable"),

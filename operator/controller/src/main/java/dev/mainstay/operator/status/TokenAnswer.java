@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * @param keys ids of the keys with which it verifies tokens; empty if it does not show them
  */
 public record TokenAnswer(boolean accepted, Set<String> keys) {
-  public static final Line NOT_COMPARED =
-      Line.unknown(
+  public static final ConditionResult NOT_COMPARED =
+      ConditionResult.unknown(
           "Too few API servers have responded to requests with the operator's token to"
               + " compare them.");
 
@@ -25,7 +25,7 @@ public record TokenAnswer(boolean accepted, Set<String> keys) {
   }
 
   /** The condition TokensAccepted. {@code answers}: by node, without the silent ones. */
-  public static Line compare(Map<String, TokenAnswer> answers, int servers) {
+  public static ConditionResult compare(Map<String, TokenAnswer> answers, int servers) {
     // If all refuse it, the fault is in the token.
     if (answers.size() < Math.min(2, servers)
         || answers.values().stream().noneMatch(TokenAnswer::accepted)) {
@@ -51,23 +51,23 @@ public record TokenAnswer(boolean accepted, Set<String> keys) {
     return byKeys.size() > 1
         ? differ(
             "The API servers verify service account tokens with different keys", byKeys.values())
-        : new Line(
-            Truth.TRUE,
+        : new ConditionResult(
+            ConditionStatus.TRUE,
             EndpointReason.SAME_KEYS,
             "Every API server that answers the operator accepts its token, and none publishes"
                 + " different keys.");
   }
 
   /** Suspects the minority, because the odd server may be the one that issued the token. */
-  private static Line differ(String finding, Collection<List<String>> groups) {
+  private static ConditionResult differ(String finding, Collection<List<String>> groups) {
     int all = groups.stream().mapToInt(List::size).sum();
     String suspects =
         groups.stream()
             .filter(group -> 2 * group.size() <= all)
             .map(group -> String.join(", ", group))
             .collect(Collectors.joining(" or "));
-    return new Line(
-        Truth.FALSE,
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         EndpointReason.KEYS_DIFFER,
         ("%s, so requests of pods can fail. The likely cause is the service account key of %s."
                 + " Compare the key files (with kubeadm, /etc/kubernetes/pki/sa.*),"

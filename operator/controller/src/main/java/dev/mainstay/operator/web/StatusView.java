@@ -13,8 +13,8 @@ import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
-import dev.mainstay.operator.status.Truth;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -280,7 +280,7 @@ public record StatusView(
     return Stream.ofNullable(status.conditions())
         .flatMap(List::stream)
         .filter(c -> c.type().equals(ConditionType.PERFORMANCE_HEALTHY.text()))
-        .filter(c -> c.status().equals(Truth.FALSE.text()))
+        .filter(c -> c.status().equals(ConditionStatus.FALSE.text()))
         .map(c -> " " + c.message())
         .collect(Collectors.joining());
   }

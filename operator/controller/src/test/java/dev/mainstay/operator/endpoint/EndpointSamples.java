@@ -7,7 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.Fetcher;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -33,7 +33,7 @@ public final class EndpointSamples {
     return new NodeReport(node, List.of(vrrp), null, twins, List.of(), List.of(), true, null);
   }
 
-  public static EndpointView view(NodeSight sight) {
+  public static EndpointView view(NodeObservation sight) {
     return new EndpointView(Map.of(), Map.of(sight.node(), sight), List.of());
   }
 

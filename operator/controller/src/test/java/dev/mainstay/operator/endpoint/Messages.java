@@ -5,22 +5,22 @@ import static org.assertj.core.api.InstanceOfAssertFactories.type;
 
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.Verdict;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 
 /** Each method asserts what was decided, and returns the message for the user. */
 public final class Messages {
   private Messages() {}
 
-  public static String ofWait(Step step) {
-    return as(Step.Wait.class, step).message();
+  public static String ofWait(RolloutStep step) {
+    return as(RolloutStep.Wait.class, step).message();
   }
 
-  public static String ofStop(Step step) {
-    return as(Step.Stop.class, step).message();
+  public static String ofStop(RolloutStep step) {
+    return as(RolloutStep.Stop.class, step).message();
   }
 
-  public static String ofStop(Step step, Reason reason) {
-    assertThat(as(Step.Stop.class, step).reason()).isEqualTo(reason);
+  public static String ofStop(RolloutStep step, Reason reason) {
+    assertThat(as(RolloutStep.Stop.class, step).reason()).isEqualTo(reason);
     return ofStop(step);
   }
 

@@ -7,16 +7,16 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.Other;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
 import dev.mainstay.operator.endpoint.facts.Holders;
-import dev.mainstay.operator.endpoint.facts.Shrink;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.facts.NodeRemovalCheck;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds an {@link Snapshot} of endpoint {@code main}. A test sets only what matters to it.
+ * Builds an {@link EndpointFacts} of endpoint {@code main}. A test sets only what matters to it.
  * Everything else has the value that it has in a healthy cluster.
  */
 public final class SnapshotBuilder {
@@ -60,7 +60,7 @@ public final class SnapshotBuilder {
   private final ControlPlaneEndpoint endpoint = new ControlPlaneEndpoint();
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Node> others = new ArrayList<>();
-  private final Map<String, NodeSight> sights = new TreeMap<>();
+  private final Map<String, NodeObservation> sights = new TreeMap<>();
   private final Map<IpAddress, AddressView> answers = new TreeMap<>();
   private final List<IpAddress> apiServers = new ArrayList<>();
   private final List<Other> older = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class SnapshotBuilder {
   private PortCheck.Result clientPort = PortCheck.Result.OPEN;
   private List<Transition> moves = List.of();
   private List<IpPrefix> serviceRanges = List.of();
-  private List<Snapshot.NamedServer> servers = List.of();
+  private List<EndpointFacts.NamedServer> servers = List.of();
   private Layout layout = Layout.KUBEADM;
   private Instant now = NOW;
   private Set<IpAddress> served = Set.of();
@@ -153,10 +153,10 @@ public final class SnapshotBuilder {
   }
 
   public SnapshotBuilder report(String node, NodeReport report) {
-    return sight(new NodeSight(node, report, NOW, 0));
+    return sight(new NodeObservation(node, report, NOW, 0));
   }
 
-  public SnapshotBuilder sight(NodeSight sight) {
+  public SnapshotBuilder sight(NodeObservation sight) {
     sights.put(sight.node(), sight);
     return this;
   }
@@ -189,7 +189,7 @@ public final class SnapshotBuilder {
   }
 
   /** API servers that the cluster's own ConfigMaps name. */
-  public SnapshotBuilder servers(Snapshot.NamedServer... named) {
+  public SnapshotBuilder servers(EndpointFacts.NamedServer... named) {
     servers = List.of(named);
     return this;
   }
@@ -333,18 +333,18 @@ public final class SnapshotBuilder {
     return this;
   }
 
-  public Snapshot build() {
+  public EndpointFacts build() {
     Map<IpAddress, PortCheck> ports = new TreeMap<>();
     SpecValues.addresses(endpoint.getSpec())
         .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
     var view = new EndpointView(answers, sights, List.of(), ports, refusedCertificates);
     List<IpAddress> addresses =
         endpoint.getSpec().routed() ? List.of() : SpecValues.addresses(endpoint.getSpec());
-    return new Snapshot(
+    return new EndpointFacts(
         endpoint,
         now,
         nodes,
-        new Snapshot.Cluster(
+        new EndpointFacts.Cluster(
             Stream.concat(nodes.values().stream(), others.stream()).toList(),
             6443,
             apiServers,
@@ -363,7 +363,7 @@ public final class SnapshotBuilder {
         new Verdict.Allow(),
         Set.of(),
         leftovers,
-        new Shrink(Set.of(), missing, new Verdict.Allow()),
+        new NodeRemovalCheck(Set.of(), missing, new Verdict.Allow()),
         view,
         Holders.of(addresses, nodes.keySet(), view, now, "observer", Map.of(), leases),
         moves,

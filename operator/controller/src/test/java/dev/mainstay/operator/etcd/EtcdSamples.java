@@ -15,7 +15,7 @@ import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ComponentHealth;
@@ -154,7 +154,7 @@ public final class EtcdSamples {
             new RecoveryFileWriter(folder, save -> {}),
             9430,
             new RepairJournal(registry),
-            new CureNotes(folder, JSON, _ -> Optional.empty()),
+            new NoSpaceRecoveryNotes(folder, JSON, _ -> Optional.empty()),
             true));
   }
 }

@@ -27,9 +27,9 @@ import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.Resync;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
-import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import java.time.Duration;
@@ -305,7 +305,7 @@ class EtcdTopologyReconcilerTest {
     replica.rounds(10);
 
     // When
-    prober.addresses = node -> new Outlook(Truth.FALSE, "no other node can hold it");
+    prober.addresses = node -> new Outlook(ConditionStatus.FALSE, "no other node can hold it");
     replica.rounds(1);
 
     // Then

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.status.ConditionType;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,7 +134,8 @@ class DualStackTest {
     sim.around.withIpv6.remove("n3");
     sim.pool("lan", BOTH).settle().around.silent.add("n1");
     sim.around.withIpv6.add("n3");
-    Seat early = sim.settle().config("lan").instance(FIRST).orElseThrow().seat("n3").orElseThrow();
+    PoolMember early =
+        sim.settle().config("lan").instance(FIRST).orElseThrow().seat("n3").orElseThrow();
 
     // When
     sim.around.silent.clear();
@@ -144,7 +145,7 @@ class DualStackTest {
     assertThat(early.joining()).isTrue();
     assertThat(sim.config("lan").instance(FIRST).orElseThrow().seats())
         .hasSize(3)
-        .noneMatch(Seat::joining);
+        .noneMatch(PoolMember::joining);
   }
 
   /** The admission policy reads only the condition, so no spelling of the address matters to it. */

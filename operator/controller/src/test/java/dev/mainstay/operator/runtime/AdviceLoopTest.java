@@ -44,7 +44,7 @@ class AdviceLoopTest {
           EndpointReason.HEALTH_CHECK_FORBIDDEN,
           EndpointReason.CONNECTION_LIMIT,
           EndpointReason.PAUSED_BY_USER,
-          EndpointReason.ADDRESS_MANAGED,
+          EndpointReason.ADDRESS_MANAGED_BY_KUBE_VIP,
           EndpointReason.SERVICE_HANDED_BACK);
 
   private OperatorLoop loop;

@@ -18,12 +18,12 @@ final class EarlyMistakes {
 
   private static final List<Mistake> ADDRESSES =
       List.of(
-          address(EndpointReason.ADDRESS_IS_A_NODES, "127.0.0.2", "Choose a free address"),
+          address(EndpointReason.ADDRESS_BELONGS_TO_NODE, "127.0.0.2", "Choose a free address"),
           address(EndpointReason.ADDRESS_IN_POD_RANGE, "127.1.0.7", "Choose a free address"),
           address(EndpointReason.ADDRESS_IN_SERVICE_RANGE, "127.2.0.7", "Choose a free address"),
           address(EndpointReason.ADDRESS_TAKEN, "127.0.0.10", "Choose another address"),
           new Mistake(EndpointReason.ADDRESS_IN_USE, "mainstay.dev/adopt=", EarlyMistakes::kubeVip),
-          inSmallSubnet(EndpointReason.ADDRESS_NOT_A_HOSTS, "127.0.0.255", "Choose a free address"),
+          inSmallSubnet(EndpointReason.ADDRESS_NOT_USABLE, "127.0.0.255", "Choose a free address"),
           inSmallSubnet(EndpointReason.NO_INTERFACE_FOR_ADDRESS, "127.3.0.9", "Choose an address"),
           Mistake.ofSpec(
               EndpointReason.INTERFACE_MISSING,
@@ -41,7 +41,7 @@ final class EarlyMistakes {
           Mistake.ofSpec(
               EndpointReason.PORT_TAKEN, "'port': 7443", "Choose another port", "'port': 8443"),
           Mistake.ofSpec(
-              EndpointReason.NO_NODES,
+              EndpointReason.NO_NODES_SELECTED,
               "'nodeSelector': {'matchLabels': {'role': 'master'}}",
               "correct the selector",
               "'nodeSelector': null"),
@@ -56,14 +56,16 @@ final class EarlyMistakes {
               "(mainstay/dataplane). Choose a tag",
               "'haproxyKeepalived': {'images': {'haproxy': 'mainstay/dataplane:dev'}}"),
           Mistake.ofSpec(
-              EndpointReason.NOT_SUPPORTED,
+              EndpointReason.NOT_SUPPORTED_BY_PROVIDER,
               "'provider': 'KubeVip', 'failover': {'preempt': true}",
               "Set it to false",
               "'failover': {'preempt': false}"),
-          new Mistake(EndpointReason.PORT_IN_USE, "for example 8444", EarlyMistakes::portInUse),
+          new Mistake(
+              EndpointReason.PORT_IN_USE_ON_NODE, "for example 8444", EarlyMistakes::portInUse),
           new Mistake(EndpointReason.TOO_MANY_NODES, "Correct the labels", EarlyMistakes::workers),
           new Mistake(EndpointReason.NODES_SHARE_ADDRESS, "delete the Node", EarlyMistakes::twin),
-          new Mistake(EndpointReason.NO_SLOT, "delete ds,cm -l", EarlyMistakes::leftovers));
+          new Mistake(
+              EndpointReason.TOO_MANY_ENDPOINTS, "delete ds,cm -l", EarlyMistakes::leftovers));
 
   /** Each group is followed in a cluster of its own. */
   static final List<Named<List<Mistake>>> GROUPS =

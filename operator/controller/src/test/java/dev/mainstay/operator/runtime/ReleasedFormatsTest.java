@@ -10,7 +10,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.endpoint.observe.ComponentWatch;
 import dev.mainstay.operator.etcd.monitor.StateFile;
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
@@ -48,7 +48,7 @@ class ReleasedFormatsTest {
         new Sample("objects/endpoint-status.json", "", ControlPlaneEndpointStatus.class),
         new Sample("replica/targets.json", "", Targets.Saved.class),
         new Sample("replica/etcd.json", "/main", StateFile.Kept.class),
-        new Sample("replica/cures.json", "", CureNotes.Page.class),
+        new Sample("replica/cures.json", "", NoSpaceRecoveryNotes.Page.class),
         new Sample("replica/components.json", "", ComponentWatch.Page.class),
         new Sample("pool/leases.json", "", Ledger.class));
   }
@@ -86,7 +86,8 @@ class ReleasedFormatsTest {
     Files.createFile(volume.resolve("stop-cure"));
 
     // When
-    CureNotes.Page page = new CureNotes(volume, JSON, _ -> Optional.empty()).page();
+    NoSpaceRecoveryNotes.Page page =
+        new NoSpaceRecoveryNotes(volume, JSON, _ -> Optional.empty()).page();
 
     // Then
     assertThat(page.stopped()).isTrue();

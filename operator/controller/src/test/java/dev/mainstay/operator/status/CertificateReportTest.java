@@ -55,7 +55,7 @@ class CertificateReportTest {
 
   @ParameterizedTest
   @CsvSource({"300, UNKNOWN", "-1, FALSE"})
-  void rememberedDateWarnsButProvesNothing(int left, Truth truth) {
+  void rememberedDateWarnsButProvesNothing(int left, ConditionStatus truth) {
     // When
     CertificateReport report = report(List.of(date(Kind.API_SERVER, "cp-1", 365, left)), "cp-1");
 

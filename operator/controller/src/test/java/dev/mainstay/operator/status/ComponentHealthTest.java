@@ -23,9 +23,9 @@ class ComponentHealthTest {
           UP AWAITED UNKNOWN            | UNKNOWN | runs on 1 of 3 nodes; not known on cp-2, cp-3.
           NEVER_ANSWERED NEVER_ANSWERED | UNKNOWN | has not been seen on its usual health port
           """)
-  void conditionClaimsOnlyWhatWasSeen(String states, Truth status, String message) {
+  void conditionClaimsOnlyWhatWasSeen(String states, ConditionStatus status, String message) {
     // When
-    Line line = ComponentSamples.schedulers(states).line();
+    ConditionResult line = ComponentSamples.schedulers(states).line();
 
     // Then
     assertThat(line.truth()).isEqualTo(status);

@@ -30,8 +30,8 @@ class ConditionSetTest {
     var conditions = new ConditionSet(List.of(READY), 2, NOW);
 
     // When
-    conditions.put(ConditionType.READY, Truth.TRUE, Because.NEW, "new");
-    conditions.put(ConditionType.STALLED, Truth.FALSE, Because.NEW, "");
+    conditions.put(ConditionType.READY, ConditionStatus.TRUE, Because.NEW, "new");
+    conditions.put(ConditionType.STALLED, ConditionStatus.FALSE, Because.NEW, "");
 
     // Then
     assertThat(conditions.toList())
@@ -46,7 +46,7 @@ class ConditionSetTest {
     var conditions = new ConditionSet(List.of(), 2, NOW);
 
     // When
-    conditions.put(ConditionType.READY, Truth.TRUE, Because.NEW, "x".repeat(5000));
+    conditions.put(ConditionType.READY, ConditionStatus.TRUE, Because.NEW, "x".repeat(5000));
 
     // Then
     assertThat(conditions.toList().getFirst().message()).hasSize(ConditionSet.MAX_MESSAGE);

@@ -10,7 +10,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.etcd.drain.io.GuardSamples;
@@ -173,7 +173,7 @@ class HtmlPageTest {
   @Test
   void memberIsNotKnownWithoutMemberList() throws IOException {
     // Given
-    var seen = EndpointSamples.view(new NodeSight("cp-2", report("cp-2", true), NOW, 0));
+    var seen = EndpointSamples.view(new NodeObservation("cp-2", report("cp-2", true), NOW, 0));
     var endpoint = EndpointReport.of("main", seen, List.of(), NOW);
 
     // When
@@ -215,10 +215,10 @@ class HtmlPageTest {
   }
 
   private static StatusView view(List<EtcdReport> topologies) {
-    var sights = new TreeMap<String, NodeSight>();
-    sights.put("cp-1", new NodeSight("cp-1", null, null, 9));
-    sights.put("cp-2", new NodeSight("cp-2", report("cp-2", true), NOW, 0));
-    sights.put("cp-3", new NodeSight("cp-3", report("cp-3", false), NOW, 0));
+    var sights = new TreeMap<String, NodeObservation>();
+    sights.put("cp-1", new NodeObservation("cp-1", null, null, 9));
+    sights.put("cp-2", new NodeObservation("cp-2", report("cp-2", true), NOW, 0));
+    sights.put("cp-3", new NodeObservation("cp-3", report("cp-3", false), NOW, 0));
     var seen =
         new EndpointView(
             Map.of(VIP, new AddressView("cp-2", true, NOW, null)),

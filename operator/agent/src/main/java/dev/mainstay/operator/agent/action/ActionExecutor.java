@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.action;
 
-import dev.mainstay.operator.agent.node.Host;
+import dev.mainstay.operator.agent.node.AgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Carries out what the rules decide. */
-public record ActionExecutor(Host machine) {
+public record ActionExecutor(AgentContext machine) {
   private static final int ANNOUNCEMENTS = 3;
   private static final int PAUSE_MILLIS = 20;
 
@@ -98,7 +98,7 @@ public record ActionExecutor(Host machine) {
   private boolean ip(String verb, String address, String nic, List<String> options) {
     List<String> command = new ArrayList<>(List.of("ip", "addr", verb, address, "dev", nic));
     command.addAll(options);
-    Node.Output output = machine.node().run(command, "");
+    HostSystem.Output output = machine.node().run(command, "");
     if (!output.ok()) {
       machine.log(String.join(" ", command) + ": " + output.text().strip());
     }

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.HttpResponses;
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -23,13 +23,13 @@ public final class HolderCheck {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
   private static final int PAUSE_MILLIS = 200;
 
-  private final Machine machine;
-  private final Node node;
+  private final EndpointAgentContext machine;
+  private final HostSystem node;
   private final Time time;
   private final Runnable meanwhile;
 
   /** {@code meanwhile}: done again and again while this waits for an answer. */
-  public HolderCheck(Machine machine, Runnable meanwhile) {
+  public HolderCheck(EndpointAgentContext machine, Runnable meanwhile) {
     this.machine = machine;
     this.node = machine.node();
     this.time = machine.time();

@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.addresses;
 
 import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.kernel.Arp;
-import dev.mainstay.operator.agent.node.Host;
+import dev.mainstay.operator.agent.node.AgentContext;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.ProblemLog;
@@ -47,7 +47,7 @@ public final class OtherHolders {
   private record Presence(boolean has, boolean lends) {}
 
   /** {@code arp}: nobody else may read its replies. */
-  public OtherHolders(Host host, Arp arp) {
+  public OtherHolders(AgentContext host, Arp arp) {
     this.arp = arp;
     this.time = host.time();
     this.problems = new ProblemLog(host::log);

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.addresses;
 
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -11,21 +11,21 @@ import java.util.function.BiFunction;
 
 /** Listens for VRRP advertisements of the other nodes until it is closed. */
 public final class VrrpListener implements AutoCloseable {
-  private final Node node;
+  private final HostSystem node;
 
   /** A table for each family of the instances, unless the kernel has refused it. */
   private final List<VrrpCounters> tables = new ArrayList<>();
 
-  public VrrpListener(Machine machine, List<Vrrp> instances) {
+  public VrrpListener(EndpointAgentContext machine, List<Vrrp> instances) {
     this(machine.node(), instances, (family, own) -> new VrrpCounters(machine.slot(), family, own));
   }
 
-  public VrrpListener(Node node, PoolSlot slot, List<Vrrp> instances) {
+  public VrrpListener(HostSystem node, PoolSlot slot, List<Vrrp> instances) {
     this(node, instances, (family, own) -> new VrrpCounters(slot, family, own));
   }
 
   private VrrpListener(
-      Node node, List<Vrrp> instances, BiFunction<Family, List<Vrrp>, VrrpCounters> table) {
+      HostSystem node, List<Vrrp> instances, BiFunction<Family, List<Vrrp>, VrrpCounters> table) {
     this.node = node;
     for (Family family : Family.values()) {
       List<Vrrp> own = instances.stream().filter(v -> v.address().family() == family).toList();

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * out. Safe for concurrent use.
  */
 public final class ApiServers {
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final HealthChecks checks;
   private final ServerCommands commands;
   private final Map<Mark, Predicate<Backend>> marks = new ConcurrentHashMap<>();
@@ -25,7 +25,7 @@ public final class ApiServers {
   private volatile boolean hasClients;
 
   /** {@code threads}: a server that is slow to answer must not delay the checks of the others. */
-  public ApiServers(Machine machine, LoadBalancers loadBalancers, Executor threads) {
+  public ApiServers(EndpointAgentContext machine, LoadBalancers loadBalancers, Executor threads) {
     this.machine = machine;
     this.checks = new HealthChecks(machine.time(), loadBalancers, threads);
     this.commands = new ServerCommands(machine, loadBalancers);

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
@@ -26,7 +26,7 @@ public final class BackendWatch {
   private static final int FIRST_PROBES_MILLIS = 400;
   private static final int POLL_MILLIS = 5;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final HeldAddresses held;
   private final Network network;
   private final LoadBalancers loadBalancers;
@@ -41,7 +41,7 @@ public final class BackendWatch {
 
   /** {@code threads}: a server that is slow to answer must not delay the probes of the others. */
   public BackendWatch(
-      Machine machine,
+      EndpointAgentContext machine,
       HeldAddresses held,
       Network network,
       LoadBalancers loadBalancers,

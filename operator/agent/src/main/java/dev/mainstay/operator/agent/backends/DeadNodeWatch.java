@@ -1,13 +1,14 @@
 package dev.mainstay.operator.agent.backends;
 
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import java.io.IOException;
 
 /**
  * Finds out whether the node of one API server answers. The health checks would need many seconds,
  * because they must not mistake a busy API server for a dead one. For one thread at a time.
  */
-record DeadNodeWatch(Machine machine, Backend backend, Network network, ApiServers servers) {
+record DeadNodeWatch(
+    EndpointAgentContext machine, Backend backend, Network network, ApiServers servers) {
   /** Time for one handshake before the next one starts. It is not given up. */
   private static final int STEP_MILLIS = 75;
 

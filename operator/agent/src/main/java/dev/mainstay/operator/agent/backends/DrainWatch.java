@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
 import dev.mainstay.operator.agent.node.AgentConfig;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
@@ -24,7 +24,7 @@ public final class DrainWatch {
 
   private static final long NEVER = -1;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final LoadBalancers loadBalancers;
   private final ApiServers servers;
 
@@ -35,7 +35,7 @@ public final class DrainWatch {
   private volatile Set<String> drained = Set.of();
   private volatile boolean withdrawn;
 
-  public DrainWatch(Machine machine, LoadBalancers loadBalancers, ApiServers servers) {
+  public DrainWatch(EndpointAgentContext machine, LoadBalancers loadBalancers, ApiServers servers) {
     this.machine = machine;
     this.loadBalancers = loadBalancers;
     this.servers = servers;

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import java.util.function.Consumer;
 
@@ -13,13 +13,14 @@ import java.util.function.Consumer;
  * load balancers use no API server at all, so kube-vip loses its Lease and withdraws its routes.
  */
 public final class ExclusionWatch {
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final ApiServers servers;
   private final Consumer<Boolean> selfExcluded;
   private volatile ExcludedNodes excluded = ExcludedNodes.NONE;
 
   /** {@code selfExcluded}: tells keepalived whether this node is excluded. */
-  public ExclusionWatch(Machine machine, ApiServers servers, Consumer<Boolean> selfExcluded) {
+  public ExclusionWatch(
+      EndpointAgentContext machine, ApiServers servers, Consumer<Boolean> selfExcluded) {
     this.machine = machine;
     this.servers = servers;
     this.selfExcluded = selfExcluded;

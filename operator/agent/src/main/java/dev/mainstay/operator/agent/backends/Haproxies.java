@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -25,10 +25,10 @@ public final class Haproxies implements LoadBalancers {
 
   private static final int LAST_SOURCE_PORT = 664;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final List<Integer> ports;
 
-  public Haproxies(Machine machine) {
+  public Haproxies(EndpointAgentContext machine) {
     this.machine = machine;
     this.ports = List.of(machine.slot().healthPortA(), machine.slot().healthPortB());
   }
@@ -115,7 +115,7 @@ public final class Haproxies implements LoadBalancers {
     for (int port : ports) {
       Optional<String> servers = machine.node().page(port, "/servers", TIMEOUT);
       if (servers.isEmpty()) {
-        taken &= !machine.node().listens(Node.LOOPBACK, port);
+        taken &= !machine.node().listens(HostSystem.LOOPBACK, port);
       } else if (concerned.test(Backend.parse(servers.get()))) {
         taken &= commands.test(port);
       }
@@ -151,7 +151,7 @@ public final class Haproxies implements LoadBalancers {
     for (int source = FIRST_SOURCE_PORT; ; source++) {
       try (var socket = new Socket(Proxy.NO_PROXY)) {
         socket.setSoLinger(true, 0); // TIME_WAIT would use the few ports up
-        socket.bind(Node.LOOPBACK.socket(source));
+        socket.bind(HostSystem.LOOPBACK.socket(source));
         return exchange(socket, port, request, TIMEOUT);
       } catch (BindException e) {
         if (source == LAST_SOURCE_PORT) {
@@ -164,7 +164,7 @@ public final class Haproxies implements LoadBalancers {
   private static String exchange(Socket socket, int port, String request, Duration timeout)
       throws IOException {
     socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
-    socket.connect(Node.LOOPBACK.socket(port), Math.toIntExact(TIMEOUT.toMillis()));
+    socket.connect(HostSystem.LOOPBACK.socket(port), Math.toIntExact(TIMEOUT.toMillis()));
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     return new String(
         socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII);

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.backends;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HttpResponses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
 import java.time.Duration;
@@ -25,7 +25,7 @@ public final class ReplicaSource<T> {
 
   private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final int port;
   private final Supplier<List<Backend>> backends;
   private final String path;
@@ -41,7 +41,7 @@ public final class ReplicaSource<T> {
 
   /** {@code port}: of the replicas, which run on the nodes of the {@code backends}. */
   public static ReplicaSource<ExcludedNodes> excluded(
-      Machine machine, int port, Supplier<List<Backend>> backends) {
+      EndpointAgentContext machine, int port, Supplier<List<Backend>> backends) {
     return new ReplicaSource<>(
         machine,
         port,
@@ -53,7 +53,7 @@ public final class ReplicaSource<T> {
   }
 
   public static ReplicaSource<LeavingNodes> leaving(
-      Machine machine, int port, Supplier<List<Backend>> backends) {
+      EndpointAgentContext machine, int port, Supplier<List<Backend>> backends) {
     return new ReplicaSource<>(
         machine,
         port,
@@ -73,7 +73,7 @@ public final class ReplicaSource<T> {
   }
 
   private ReplicaSource(
-      Machine machine,
+      EndpointAgentContext machine,
       int port,
       Supplier<List<Backend>> backends,
       String path,

@@ -3,7 +3,7 @@ package dev.mainstay.operator.agent.backends;
 import dev.mainstay.operator.agent.backends.ServerEvidence.Health;
 import dev.mainstay.operator.agent.backends.ServerEvidence.Mark;
 import dev.mainstay.operator.agent.backends.Verdict.Cause;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -19,11 +19,11 @@ final class ServerCommands {
   /** After a longer silence the node may have restarted, so its health checks decide. */
   private static final int MARK_UP_MILLIS = 5000;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final LoadBalancers loadBalancers;
   private final Map<Backend, Server> servers = new ConcurrentHashMap<>();
 
-  ServerCommands(Machine machine, LoadBalancers loadBalancers) {
+  ServerCommands(EndpointAgentContext machine, LoadBalancers loadBalancers) {
     this.machine = machine;
     this.loadBalancers = loadBalancers;
   }

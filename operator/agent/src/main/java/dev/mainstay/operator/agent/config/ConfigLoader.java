@@ -5,9 +5,9 @@ import dev.mainstay.operator.agent.addresses.Adoption;
 import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.Takeover;
 import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
@@ -29,7 +29,7 @@ public final class ConfigLoader {
   private static final int PAUSE_MILLIS = 100;
   private static final long NEVER = -1;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final RunFolder files;
   private final ConfigFolder source;
   private final ActionExecutor executor;
@@ -55,7 +55,7 @@ public final class ConfigLoader {
    * @param guard watches keepalived while the search for a holder takes long
    */
   public ConfigLoader(
-      Machine machine,
+      EndpointAgentContext machine,
       ConfigFolder source,
       Supplier<NodeSnapshot> snapshot,
       Adoption adoption,
@@ -143,7 +143,7 @@ public final class ConfigLoader {
     if (!candidate.isKeepalived()) {
       return Optional.empty();
     }
-    Node.Output test =
+    HostSystem.Output test =
         machine.node().run("keepalived", "--config-test", "--use-file", proposed.toString());
     long begun = machine.time().millis();
     return test.ok()

@@ -6,7 +6,7 @@ import dev.mainstay.operator.agent.addresses.HolderCheck;
 import dev.mainstay.operator.agent.addresses.HolderSearch.Neighbours;
 import dev.mainstay.operator.agent.addresses.VrrpListener;
 import dev.mainstay.operator.agent.node.AgentConfig;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -28,7 +28,7 @@ public final class HandoverToKeepalived {
    */
   private static final int HEAD_START_MILLIS = 400;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final RunFolder files;
   private final HolderCheck holders;
   private final ActionExecutor executor;
@@ -36,7 +36,7 @@ public final class HandoverToKeepalived {
   private @Nullable VrrpListener listener;
   private long listened;
 
-  public HandoverToKeepalived(Machine machine) {
+  public HandoverToKeepalived(EndpointAgentContext machine) {
     this.machine = machine;
     this.files = machine.files();
     this.holders = new HolderCheck(machine, () -> {});

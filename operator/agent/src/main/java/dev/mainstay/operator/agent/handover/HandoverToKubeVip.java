@@ -2,8 +2,8 @@ package dev.mainstay.operator.agent.handover;
 
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.ActionExecutor;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -19,7 +19,7 @@ public final class HandoverToKubeVip {
   /** An interface that is made again has lost its addresses. */
   private static final int REPEAT_MILLIS = 1000;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final ActionExecutor executor;
   private final AddressBridge bridge;
   private final Set<IpAddress> kept;
@@ -27,7 +27,7 @@ public final class HandoverToKubeVip {
   private long repeated = -REPEAT_MILLIS;
   private boolean hadEnded;
 
-  public HandoverToKubeVip(Machine machine) {
+  public HandoverToKubeVip(EndpointAgentContext machine) {
     this.machine = machine;
     this.executor = new ActionExecutor(machine);
     this.bridge = new AddressBridge(machine.slot().number());

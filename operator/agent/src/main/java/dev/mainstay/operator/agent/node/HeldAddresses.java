@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
  * whichever program added them. Safe for concurrent use.
  */
 public final class HeldAddresses {
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Set<IpAddress> held = Set.of();
 
-  public HeldAddresses(Machine machine) {
+  public HeldAddresses(EndpointAgentContext machine) {
     this.machine = machine;
   }
 

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** The node on which this process runs. */
-public final class LocalNode implements Node {
+public final class LocalNode implements HostSystem {
   private static final int COMMAND_SECONDS = 20;
 
   /** Exit code of a process that was ended with SIGKILL. */
@@ -35,13 +35,13 @@ public final class LocalNode implements Node {
 
   private final Interpreter shell = new Interpreter("sh");
   private final Interpreter nft = new Interpreter("nft", "-i");
-  private final Questions questions;
+  private final SimpleHttpClient questions;
   private final Links links;
   private final ConnectionPool connections;
 
   /** {@code millis}: a clock that never jumps. */
   public LocalNode(LongSupplier millis) {
-    questions = new Questions(millis);
+    questions = new SimpleHttpClient(millis);
     links = new Links(millis);
     connections = new ConnectionPool(() -> millis.getAsLong() * 1_000_000, AnswerLimit.SMALL);
   }
@@ -183,7 +183,7 @@ public final class LocalNode implements Node {
 
   @Override
   public boolean listens(IpAddress host, int port) {
-    return Questions.connects(host, port, CONNECT_MILLIS);
+    return SimpleHttpClient.connects(host, port, CONNECT_MILLIS);
   }
 
   @Override

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks once who has some addresses, and waits for the answers. See {@link Node#neighbours}. */
+/**
+ * Asks once who has some addresses, and waits for the answers. See {@link HostSystem#neighbours}.
+ */
 final class NeighbourQuestions {
   /** Neighbours answer within a millisecond; the rest is for a busy machine. */
   private static final int REPLY_MILLIS = 150;

@@ -152,13 +152,13 @@ public final class RunFolder {
     }
   }
 
-  public Keepalived keepalived(Node node) {
+  public Keepalived keepalived(HostSystem node) {
     boolean answered = answer().toFile().length() > 0;
     return new Keepalived(
         task(node, "keepalived.pid"), task(node, "vrrp.pid"), answered, answered || room());
   }
 
-  private Task task(Node node, String file) {
+  private Task task(HostSystem node, String file) {
     String pid = read(folder.resolve(file));
     if (pid == null || !PID.matcher(pid.strip()).matches()) {
       return Task.NONE;

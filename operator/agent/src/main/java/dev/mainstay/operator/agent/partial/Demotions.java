@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.partial;
 
 import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.action.ActionExecutor;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Decision;
@@ -25,7 +25,7 @@ final class Demotions {
   /** Each turn sends three packets for one address. */
   private static final int ANNOUNCE_MILLIS = 3000;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final FaultRules rules;
   private final Executor threads;
   private final Map<IpAddress, Optional<Symptom>> told = new HashMap<>();
@@ -35,7 +35,7 @@ final class Demotions {
   private long announced;
   private int turn;
 
-  Demotions(Machine machine, FaultRules rules, Executor threads) {
+  Demotions(EndpointAgentContext machine, FaultRules rules, Executor threads) {
     this.machine = machine;
     this.rules = rules;
     this.threads = threads;

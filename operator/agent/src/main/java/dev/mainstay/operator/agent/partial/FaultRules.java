@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.partial;
 
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 final class FaultRules {
   private static final int RENEW_MILLIS = 3000;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final FaultTables tables;
   private final ProblemLog problems;
   private final Map<Family, Written> heard = new EnumMap<>(Family.class);
@@ -28,7 +28,7 @@ final class FaultRules {
   private record Written(String text, long millis) {}
 
   /** The first calls remove the tables that an earlier agent has left. */
-  FaultRules(Machine machine) {
+  FaultRules(EndpointAgentContext machine) {
     this.machine = machine;
     tables = new FaultTables(machine.slot());
     problems = new ProblemLog(machine.log());
@@ -82,7 +82,7 @@ final class FaultRules {
     if (last == null
         || !last.text().equals(next.text())
         || (renew && next.millis() - last.millis() >= RENEW_MILLIS)) {
-      Node.Output output = machine.node().run(List.of("nft", "-f", "-"), next.text());
+      HostSystem.Output output = machine.node().run(List.of("nft", "-f", "-"), next.text());
       problems.report(
           output.ok()
               ? ""

@@ -3,7 +3,7 @@ package dev.mainstay.operator.agent.partial;
 import dev.mainstay.operator.agent.backends.Backend;
 import dev.mainstay.operator.agent.backends.BackendStates;
 import dev.mainstay.operator.agent.backends.HealthChecks;
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Decision;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Role;
 import dev.mainstay.operator.agent.partial.NetworkJudge.Round;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class PartialFailureWatch {
   private static final int ROUND_MILLIS = 1000;
 
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final Supplier<BackendStates> backends;
   private final Executor threads;
   private final Witnesses witnesses;
@@ -51,7 +51,10 @@ public final class PartialFailureWatch {
   private record Known(NodeConfig config, NodeReport report, List<String> digests) {}
 
   public PartialFailureWatch(
-      Machine machine, HealthChecks checks, Supplier<BackendStates> backends, Executor threads) {
+      EndpointAgentContext machine,
+      HealthChecks checks,
+      Supplier<BackendStates> backends,
+      Executor threads) {
     this.machine = machine;
     this.backends = backends;
     this.threads = threads;

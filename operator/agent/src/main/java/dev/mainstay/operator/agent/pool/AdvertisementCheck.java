@@ -4,7 +4,7 @@ import dev.mainstay.operator.agent.addresses.HolderSearch;
 import dev.mainstay.operator.agent.addresses.VrrpListener;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.config.PoolConfigWriter;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,24 +24,24 @@ final class AdvertisementCheck {
   private static final int VALID_MILLIS = 3000;
 
   private final PoolHost host;
-  private final Map<Seat, Result> results = new HashMap<>();
+  private final Map<PoolMember, Result> results = new HashMap<>();
   private @Nullable Attempt attempt;
   private long lookAt;
 
   /** {@code failures}: attempts in a row in which nothing has arrived. */
   private record Result(int failures, Vrrp vrrp, long millis) {}
 
-  private record Attempt(Seat holder, Vrrp vrrp, VrrpListener listener, long end) {}
+  private record Attempt(PoolMember holder, Vrrp vrrp, VrrpListener listener, long end) {}
 
   AdvertisementCheck(PoolHost host) {
     this.host = host;
   }
 
-  boolean hears(Seat holder) {
+  boolean hears(PoolMember holder) {
     return recent(holder).filter(result -> result.failures() == 0).isPresent();
   }
 
-  private Optional<Result> recent(Seat holder) {
+  private Optional<Result> recent(PoolMember holder) {
     return Optional.ofNullable(results.get(holder))
         .filter(result -> host.time().millis() - result.millis() < VALID_MILLIS);
   }
@@ -51,7 +51,7 @@ final class AdvertisementCheck {
     return attempt != null && failures(attempt.holder()) == 0;
   }
 
-  private int failures(Seat holder) {
+  private int failures(PoolMember holder) {
     Result result = results.get(holder);
     return result == null ? 0 : result.failures();
   }
@@ -88,7 +88,7 @@ final class AdvertisementCheck {
 
   /** Begins an attempt for a holder that an address waits for, unless one is under way. */
   void listen(List<Eligibility> all) {
-    Map<Seat, List<AssignedAddress>> waiting = new HashMap<>();
+    Map<PoolMember, List<AssignedAddress>> waiting = new HashMap<>();
     for (Eligibility one : all) {
       one.awaitedHolder()
           .ifPresent(
@@ -104,7 +104,7 @@ final class AdvertisementCheck {
     }
   }
 
-  private void begin(Seat holder, List<AssignedAddress> assignments) {
+  private void begin(PoolMember holder, List<AssignedAddress> assignments) {
     List<Vrrp> instances =
         assignments.stream()
             .map(

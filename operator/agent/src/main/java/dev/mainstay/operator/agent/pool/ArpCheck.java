@@ -5,7 +5,7 @@ import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -119,7 +119,7 @@ final class ArpCheck {
   }
 
   private static Stream<IpAddress> sources(AssignedAddress assignment) {
-    return assignment.peers().stream().map(Seat::source);
+    return assignment.peers().stream().map(PoolMember::source);
   }
 
   /** Ends the check that is under way, if the replies have had their time. */
@@ -158,7 +158,8 @@ final class ArpCheck {
     return strangers.isEmpty() ? "" : strangers.first();
   }
 
-  private Optional<Seat> holder(AssignedAddress assignment, Map<IpAddress, Set<String>> replies) {
+  private Optional<PoolMember> holder(
+      AssignedAddress assignment, Map<IpAddress, Set<String>> replies) {
     Set<String> owners = replies.getOrDefault(assignment.address(), Set.of());
     return assignment.peers().stream()
         .filter(peer -> !Collections.disjoint(owners, peers.getOrDefault(peer.source(), Set.of())))

@@ -5,7 +5,7 @@ import dev.mainstay.operator.protocol.config.PoolConfigWriter;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,12 @@ import java.util.Optional;
  * @param since when the agent first saw the use with its present health ports
  */
 record AssignedAddress(
-    Instance instance, Seat seat, int rank, Optional<Use> use, PoolConfig config, long since) {
+    Instance instance,
+    PoolMember seat,
+    int rank,
+    Optional<Use> use,
+    PoolConfig config,
+    long since) {
   /**
    * The node's assignments in a configuration that follows the one with the assignments {@code
    * before}.
@@ -58,17 +63,17 @@ record AssignedAddress(
     return speaks(seat) && use.isPresent();
   }
 
-  private boolean speaks(Seat one) {
+  private boolean speaks(PoolMember one) {
     return !one.joining() && config.speakers().contains(one.node());
   }
 
   /** The seats of the other nodes. */
-  List<Seat> peers() {
+  List<PoolMember> peers() {
     return instance.seats().stream().filter(other -> !other.equals(seat)).toList();
   }
 
   /** With the policy Local: whether the operator knows of a pod there that serves. */
-  boolean hasServingPod(Seat one) {
+  boolean hasServingPod(PoolMember one) {
     return config.nodeStates().serves(one.node(), address());
   }
 

@@ -5,7 +5,7 @@ import dev.mainstay.operator.protocol.pool.Impairment;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PeerReport.Candidate;
 import dev.mainstay.operator.protocol.pool.PeerReport.Role;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,13 +92,13 @@ record Comparison(
     return assignment.peers().stream().flatMap(peer -> candidate(peer).stream());
   }
 
-  private Optional<Candidate> candidate(Seat peer) {
+  private Optional<Candidate> candidate(PoolMember peer) {
     return reports
         .getOrDefault(peer.node(), Optional.empty())
         .map(report -> report.candidates().get(assignment.address()));
   }
 
-  private boolean isSilent(Seat peer) {
+  private boolean isSilent(PoolMember peer) {
     return reports.containsKey(peer.node()) && reports.get(peer.node()).isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.protocol.pool.Impairment;
 import dev.mainstay.operator.protocol.pool.PeerReport.Candidate;
 import dev.mainstay.operator.protocol.pool.PeerReport.Role;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolReport.Address;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
 import java.util.Optional;
@@ -74,7 +74,7 @@ record Eligibility(
   }
 
   /** The holder whose VRRP has to arrive first. */
-  Optional<Seat> awaitedHolder() {
+  Optional<PoolMember> awaitedHolder() {
     return ownership.holder().filter(_ -> isCandidate() && isUp() && assessment.joinsHolder());
   }
 

@@ -44,7 +44,7 @@ final class Handovers {
   /**
    * What the agent knows about an address that it may hold.
    *
-   * @param fitness see {@link Fitness#of}
+   * @param fitness see {@link LocalPodReadiness#of}
    * @param oldFilter whether nftables has refused its newest ports
    */
   record Facts(

@@ -7,7 +7,7 @@ import dev.mainstay.operator.agent.pool.Hearing.Phase;
 import dev.mainstay.operator.agent.pool.Hearing.Traffic;
 import dev.mainstay.operator.agent.pool.TrafficCounters.Reading;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ final class HearingCheck {
   private static final int RELAXED_STEPS = 4;
   private static final int REPORTED_MISSES = 5;
 
-  private final Seat own;
+  private final PoolMember own;
   private final Arp arp;
   private final PeerHandshakes handshakes;
   private final TrafficCounters counters;
@@ -39,7 +39,7 @@ final class HearingCheck {
   private int calmSteps;
   private int turn;
 
-  HearingCheck(PoolHost host, Seat own, Network network, Arp arp) {
+  HearingCheck(PoolHost host, PoolMember own, Network network, Arp arp) {
     this.own = own;
     this.arp = arp;
     this.handshakes = new PeerHandshakes(network, host.slot().statusPort());
@@ -57,9 +57,9 @@ final class HearingCheck {
 
   /** {@code replies}: the addresses for which ARP has been answered since the last step. */
   void step(List<AssignedAddress> assignments, String mac, Set<IpAddress> replies, long millis) {
-    List<Seat> seats =
+    List<PoolMember> seats =
         assignments.stream().flatMap(one -> one.peers().stream()).distinct().toList();
-    List<IpAddress> peers = seats.stream().map(Seat::source).distinct().toList();
+    List<IpAddress> peers = seats.stream().map(PoolMember::source).distinct().toList();
     boolean answered = handshakes.finish();
     List<IpAddress> nowSilent = peers.stream().filter(peer -> handshakes.misses(peer) > 0).toList();
     boolean calm = nowSilent.equals(silent);
@@ -77,7 +77,7 @@ final class HearingCheck {
                 peer ->
                     (answered || reading.traffic() == Traffic.FROM_PEER)
                         && isUnreachable(peer.source()))
-            .map(Seat::node)
+            .map(PoolMember::node)
             .toList();
     if (silent.isEmpty()) {
       counters.stop();

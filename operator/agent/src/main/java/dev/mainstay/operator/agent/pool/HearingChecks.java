@@ -5,7 +5,7 @@ import dev.mainstay.operator.agent.kernel.Arp;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.agent.pool.Hearing.Phase;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class HearingChecks {
   private final PoolHost host;
   private final Network network;
   private final Arp arp;
-  private final Map<Seat, HearingCheck> checks = new HashMap<>();
+  private final Map<PoolMember, HearingCheck> checks = new HashMap<>();
   private long dueAt;
 
   /** {@code arp}: one whose replies nobody else reads. */
@@ -37,7 +37,7 @@ final class HearingChecks {
     if (now < dueAt) {
       return;
     }
-    Map<Seat, List<AssignedAddress>> networks =
+    Map<PoolMember, List<AssignedAddress>> networks =
         assignments.stream()
             .filter(one -> one.config().detectsPartialFailures() && one.isOffered())
             .filter(one -> !one.peers().isEmpty() && !mac(one, links).isEmpty())
@@ -81,7 +81,7 @@ final class HearingChecks {
         .orElse("");
   }
 
-  private static String text(Seat seat, Hearing hearing) {
+  private static String text(PoolMember seat, Hearing hearing) {
     return hearing.isDeaf()
         ? PoolReport.PARTIAL_FAILURE
             + "its peers are on the network, but %s receives none of their packets, not even VRRP: check the firewall and the switch port of %s"
@@ -94,7 +94,7 @@ final class HearingChecks {
     keepOnly(Set.of());
   }
 
-  private void keepOnly(Set<Seat> seats) {
+  private void keepOnly(Set<PoolMember> seats) {
     checks.entrySet().stream()
         .filter(entry -> !seats.contains(entry.getKey()))
         .forEach(entry -> entry.getValue().close());

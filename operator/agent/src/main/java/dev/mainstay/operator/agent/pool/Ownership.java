@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.pool;
 
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.util.Optional;
 
 /**
@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param millis when that was last confirmed
  * @param doubts how many checks in a row have said otherwise since then
  */
-record Ownership(String foreign, Optional<Seat> holder, long millis, int doubts) {
+record Ownership(String foreign, Optional<PoolMember> holder, long millis, int doubts) {
   private static final long NEVER = Long.MIN_VALUE / 2;
   static final Ownership UNKNOWN = new Ownership("", Optional.empty(), NEVER, 0);
 
@@ -23,7 +23,7 @@ record Ownership(String foreign, Optional<Seat> holder, long millis, int doubts)
   private static final int IDLE_MILLIS = 60_000;
 
   /** {@code stranger}: who has answered and is not known as a peer; empty text for nobody. */
-  Ownership after(String stranger, Optional<Seat> peer, long now) {
+  Ownership after(String stranger, Optional<PoolMember> peer, long now) {
     boolean vanished = holder.isPresent() && peer.isEmpty() && now - millis < FOREIGN_MILLIS;
     return (stranger.isEmpty() == foreign.isEmpty() && !vanished) || doubts + 1 >= PROOF
         ? new Ownership(stranger, peer, now, 0)

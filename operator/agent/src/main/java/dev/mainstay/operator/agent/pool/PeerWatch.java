@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PeerReport;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,7 @@ final class PeerWatch {
     var answers = reports;
     Set<String> asked = new HashSet<>();
     for (AssignedAddress assignment : assignments) {
-      for (Seat peer : assignment.peers()) {
+      for (PoolMember peer : assignment.peers()) {
         if (asked.add(peer.node()) && !pending.contains(peer.node())) {
           threads.execute(() -> fetch(assignment.seat(), peer, answers));
         }
@@ -49,7 +49,7 @@ final class PeerWatch {
     answers.keySet().retainAll(asked);
   }
 
-  private void fetch(Seat own, Seat peer, Map<String, Optional<PeerReport>> answers) {
+  private void fetch(PoolMember own, PoolMember peer, Map<String, Optional<PeerReport>> answers) {
     if (!pending.add(peer.node())) {
       return;
     }

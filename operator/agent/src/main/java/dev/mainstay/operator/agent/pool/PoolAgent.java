@@ -179,7 +179,7 @@ final class PoolAgent {
     boolean enabled = tracks.enabled().contains(address);
     return new Handovers.Facts(
         assignment,
-        Fitness.of(assignment, enabled, proxy.results(), now),
+        LocalPodReadiness.of(assignment, enabled, proxy.results(), now),
         enabled,
         enabled && held.contains(address),
         filters.stream().anyMatch(filter -> filter.isOutdated(address)),

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.pool;
 
-import dev.mainstay.operator.agent.node.Host;
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.AgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * @param log takes one line
  */
 record PoolHost(
-    String name, PoolSlot slot, Node node, RunFolder files, Time time, Consumer<String> log)
-    implements Host {
+    String name, PoolSlot slot, HostSystem node, RunFolder files, Time time, Consumer<String> log)
+    implements AgentContext {
   @Override
   public void log(String line) {
     log.accept(line);

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.config.ConfigRefusals;
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.PoolConfigWriter;
@@ -105,7 +105,7 @@ final class PoolLoader {
       tracks.create(instance.address());
     }
     String proposed = host.files().propose(text).toString();
-    Node.Output test = host.node().run("keepalived", "--config-test", "--use-file", proposed);
+    HostSystem.Output test = host.node().run("keepalived", "--config-test", "--use-file", proposed);
     if (!test.ok()) {
       throw new IllegalArgumentException(ConfigRefusals.complaint(test.text()));
     }

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.pool;
 
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.ServicePort;
@@ -69,7 +69,7 @@ final class PortFilter {
   private void write(Map<IpAddress, List<ServicePort>> open) {
     tried = Map.copyOf(open);
     checked = host.time().millis();
-    Node.Output output = host.node().run(List.of("nft", "-f", "-"), table.replace(open));
+    HostSystem.Output output = host.node().run(List.of("nft", "-f", "-"), table.replace(open));
     if (output.ok()) {
       installed = tried;
       written = stamp();

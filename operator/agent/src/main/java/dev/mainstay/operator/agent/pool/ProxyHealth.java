@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.pool;
 
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -68,7 +68,7 @@ final class ProxyHealth {
 
   /** kube-proxy's socket on [::] takes IPv4 too. */
   private Optional<Answer> page(String path) {
-    return client.ask(Node.LOOPBACK.socket(PORT), path);
+    return client.ask(HostSystem.LOOPBACK.socket(PORT), path);
   }
 
   boolean hasAnsweredSince(long millis) {
@@ -116,7 +116,7 @@ final class ProxyHealth {
       return new Observation(found, last, now, now);
     }
     // The rules of iptables-legacy cannot be seen through nftables.
-    if (now - rulesAt < Fitness.MEMORY_MILLIS
+    if (now - rulesAt < LocalPodReadiness.MEMORY_MILLIS
         || (!silent
             && last.kubeProxy()
             && !hasLine(family, "net/ip_tables_names", "net/ip6_tables_names", "nat"))) {
@@ -133,7 +133,7 @@ final class ProxyHealth {
 
   /** In the mode iptables or nftables. These chains have rules even without any Service. */
   private boolean hasRules(Family family) {
-    Node node = host.node();
+    HostSystem node = host.node();
     return (node.hasNftRules(family, "nat", "KUBE-SERVICES")
             && node.hasNftRules(family, "nat", "PREROUTING"))
         || node.hasNftRules(family, "kube-proxy", "services");

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.pool;
 
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.Time;
-import dev.mainstay.operator.agent.pool.Fitness.Port;
+import dev.mainstay.operator.agent.pool.LocalPodReadiness.Port;
 import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +25,7 @@ final class ProxyWatch {
   private final List<IpAddress> hostIps;
   private final Client client;
   private final Time time;
-  private final Map<Port, Fitness.Result> results = new ConcurrentHashMap<>();
+  private final Map<Port, LocalPodReadiness.Result> results = new ConcurrentHashMap<>();
 
   /** By port, since when it is asked. */
   private volatile Map<Port, Long> ports = Map.of();
@@ -44,14 +44,14 @@ final class ProxyWatch {
     Map<Port, Long> wanted = new HashMap<>();
     for (AssignedAddress assignment : assignments) {
       if (assignment.isOffered()) {
-        Fitness.ports(assignment.use().orElseThrow())
+        LocalPodReadiness.ports(assignment.use().orElseThrow())
             .forEach(port -> wanted.merge(port, assignment.since(), Math::min));
       }
     }
     ports = wanted;
   }
 
-  Map<Port, Fitness.Result> results() {
+  Map<Port, LocalPodReadiness.Result> results() {
     return results;
   }
 
@@ -72,7 +72,8 @@ final class ProxyWatch {
       Optional<Boolean> good =
           all || isNew(port.getValue()) ? isGood(port.getKey()) : Optional.empty();
       if (good.isPresent()) {
-        var before = results.put(port.getKey(), new Fitness.Result(good.get(), time.millis()));
+        var before =
+            results.put(port.getKey(), new LocalPodReadiness.Result(good.get(), time.millis()));
         changed |= before == null || before.good() != good.get();
       }
     }
@@ -86,10 +87,10 @@ final class ProxyWatch {
         hostIps.stream()
             .filter(ip -> ip.family() == port.family())
             .findFirst()
-            .orElse(Node.LOOPBACK);
+            .orElse(HostSystem.LOOPBACK);
     return client
         .ask(host.socket(port.number()), "/healthz")
         .map(Answer::body)
-        .flatMap(Fitness::hasPods);
+        .flatMap(LocalPodReadiness::hasPods);
   }
 }

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.protocol.pool.PoolConfig;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ record ReloadTurn(int place, int nodes) {
     List<String> nodes =
         next.instances().stream()
             .flatMap(i -> i.seats().stream())
-            .map(Seat::node)
+            .map(PoolMember::node)
             .distinct()
             .sorted()
             .toList();

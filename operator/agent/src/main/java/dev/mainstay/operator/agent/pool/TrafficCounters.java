@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.pool;
 
 import dev.mainstay.operator.agent.pool.Hearing.Traffic;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +50,7 @@ final class TrafficCounters {
     }
   }
 
-  TrafficCounters(PoolHost host, Seat own) {
+  TrafficCounters(PoolHost host, PoolMember own) {
     this.host = host;
     this.table = new CounterTable(host.slot(), own.source(), own.nic());
     this.ip = table.family().text();

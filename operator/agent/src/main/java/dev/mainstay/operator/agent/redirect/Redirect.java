@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.redirect;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.HttpResponses;
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
@@ -18,12 +18,12 @@ import java.util.OptionalInt;
 public final class Redirect {
   private static final Duration PATIENCE = Duration.ofMillis(300);
 
-  private final Node node;
+  private final HostSystem node;
   private final PortSlot slot;
   private final Map<Family, TableKeeper> tables = new EnumMap<>(Family.class);
 
   /** {@code meanwhile}: done again and again while this reads the rules of other programs. */
-  public Redirect(Machine machine, Runnable meanwhile) {
+  public Redirect(EndpointAgentContext machine, Runnable meanwhile) {
     this.node = machine.node();
     this.slot = machine.slot();
     for (Family family : Family.values()) {

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.redirect;
 
 import dev.mainstay.operator.agent.config.ConfigRefusals;
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.util.List;
@@ -15,7 +15,7 @@ final class TableKeeper {
   /** Every second round. The table is gone after "systemctl restart nftables". */
   private static final int CHECK_MILLIS = 1100;
 
-  private final Node node;
+  private final HostSystem node;
   private final Consumer<String> log;
   private final RedirectTable table;
   private final Runnable meanwhile;
@@ -39,7 +39,7 @@ final class TableKeeper {
   /** Whether the kernel is known not to have the table. */
   private boolean absent;
 
-  TableKeeper(Machine machine, Family family, Runnable meanwhile) {
+  TableKeeper(EndpointAgentContext machine, Family family, Runnable meanwhile) {
     this.meanwhile = meanwhile;
     this.node = machine.node();
     this.log = machine.log();
@@ -118,7 +118,7 @@ final class TableKeeper {
     }
     boolean findsSockets = create(port, true, closed).ok();
     if (!findsSockets) {
-      Node.Output created = create(port, false, closed);
+      HostSystem.Output created = create(port, false, closed);
       if (!created.ok()) {
         return created.text();
       }
@@ -139,7 +139,7 @@ final class TableKeeper {
     return error;
   }
 
-  private Node.Output create(int port, boolean findsSockets, boolean closed) {
+  private HostSystem.Output create(int port, boolean findsSockets, boolean closed) {
     return node.run(List.of("nft", "-f", "-"), table.create(port, findsSockets, closed));
   }
 

@@ -3,9 +3,9 @@ package dev.mainstay.operator.agent.runtime;
 import dev.mainstay.operator.agent.Agent;
 import dev.mainstay.operator.agent.config.ConfigFolder;
 import dev.mainstay.operator.agent.kernel.LinuxArp;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HeldAddresses;
 import dev.mainstay.operator.agent.node.LocalNode;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.pages.LoadBalancerPage;
 import dev.mainstay.operator.agent.pages.NodePages;
@@ -39,10 +39,10 @@ public final class AgentMain {
   private final AgentClock clock = new AgentClock();
   private final Workers workers = new Workers(clock, this::log);
   private final String version;
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final Agent agent;
   private final SourceWatch sources;
-  private final DeadConnections deadConnections;
+  private final BackgroundWatches deadConnections;
   private final ArpWatch arp = new ArpWatch(new LinuxArp(), this::log);
   private final Figures figures;
   private final NodePages pages;
@@ -63,11 +63,11 @@ public final class AgentMain {
     version = jar == null ? "dev" : jar;
     Path configurations = root.resolve("etc/mainstay/vip");
     var files = new RunFolder(root.resolve("run/mainstay"));
-    machine = new Machine(new LocalNode(clock::millis), files, slot, clock, this::log);
+    machine = new EndpointAgentContext(new LocalNode(clock::millis), files, slot, clock, this::log);
     var held = new HeldAddresses(machine);
     sources = new SourceWatch(machine, held::update);
     int pagePort = Integer.parseInt(env.getOrDefault("MAINSTAY_HTTP_PORT", "9430"));
-    deadConnections = new DeadConnections(machine, held, sources, pagePort);
+    deadConnections = new BackgroundWatches(machine, held, sources, pagePort);
     agent =
         new Agent(
             machine,

@@ -2,8 +2,8 @@ package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -30,7 +30,7 @@ public final class OwnClients {
   private record Remembered(Clients clients, long until) {}
 
   private final Map<IpAddress, Remembered> remembered = new HashMap<>();
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final Tcp tcp;
   private final HeldAddresses held;
   private Map<IpAddress, Clients> clients = Map.of();
@@ -41,7 +41,7 @@ public final class OwnClients {
   /** When this node last got or lost an address. */
   private volatile long changedAt;
 
-  public OwnClients(Machine machine, Tcp tcp, HeldAddresses held) {
+  public OwnClients(EndpointAgentContext machine, Tcp tcp, HeldAddresses held) {
     this.machine = machine;
     this.problems = new ProblemLog(machine.log());
     this.tcp = tcp;

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.agent.wakeup;
 
-import dev.mainstay.operator.agent.node.Machine;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 
 /** Closes the sockets that the kernel keeps on a virtual IP after this node has lost it. */
-record StaleSockets(Machine machine) {
+record StaleSockets(EndpointAgentContext machine) {
   /** Their own address is the virtual IP, so no segment of the new holder can reach them. */
   void closeLocalClients(IpAddress address, Ports ports) {
     close(

@@ -2,8 +2,8 @@ package dev.mainstay.operator.agent.wakeup;
 
 import dev.mainstay.operator.agent.kernel.Tcp;
 import dev.mainstay.operator.agent.node.AgentConfig;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.ProblemLog;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.agent.wakeup.WakeUpSchedule.Burst;
@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  * only sends one ACK more. Nothing waits for this work, least of all the address.
  */
 public final class WakeUp {
-  private final Machine machine;
+  private final EndpointAgentContext machine;
   private final Tcp tcp;
   private final HeldAddresses held;
   private final OwnClients own;
@@ -47,7 +47,7 @@ public final class WakeUp {
 
   /** {@code moreWork}: called when {@link #step} should run soon. It must return at once. */
   public WakeUp(
-      Machine machine,
+      EndpointAgentContext machine,
       Tcp tcp,
       HeldAddresses held,
       OwnClients own,

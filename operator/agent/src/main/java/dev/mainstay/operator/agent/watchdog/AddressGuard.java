@@ -5,7 +5,7 @@ import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.addresses.OtherHolders;
 import dev.mainstay.operator.agent.addresses.StrayAddressCleanup;
 import dev.mainstay.operator.agent.kernel.Arp;
-import dev.mainstay.operator.agent.node.Host;
+import dev.mainstay.operator.agent.node.AgentContext;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import java.util.List;
@@ -27,7 +27,7 @@ public final class AddressGuard {
 
   /** {@code arp}: nobody else may read its replies. */
   public AddressGuard(
-      Host host, Arp arp, KeepalivedWatchdog watchdog, Consumer<List<Action>> executor) {
+      AgentContext host, Arp arp, KeepalivedWatchdog watchdog, Consumer<List<Action>> executor) {
     this.executor = executor;
     this.holders = new OtherHolders(host, arp);
     this.watchdog = watchdog;

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.watchdog;
 
-import dev.mainstay.operator.agent.node.Host;
+import dev.mainstay.operator.agent.node.AgentContext;
 import dev.mainstay.operator.agent.node.Keepalived.Task;
 import java.util.stream.Stream;
 
@@ -14,12 +14,12 @@ public final class InotifyShortage {
   /** Each reload logs several lines for each address. */
   private static final long LONGEST_PAUSE_MILLIS = 30_000;
 
-  private final Host host;
+  private final AgentContext host;
   private String problem = "";
   private long pause;
   private long tried;
 
-  public InotifyShortage(Host host) {
+  public InotifyShortage(AgentContext host) {
     this.host = host;
   }
 

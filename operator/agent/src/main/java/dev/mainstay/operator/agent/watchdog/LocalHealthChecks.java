@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.HttpResponses;
-import dev.mainstay.operator.agent.node.Machine;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import java.time.Duration;
 import java.util.Map;
@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Asks the load balancers and kube-vip of this node how they are. */
-public record LocalHealthChecks(Machine machine) {
+public record LocalHealthChecks(EndpointAgentContext machine) {
   private static final Duration PATIENCE = Duration.ofMillis(300);
   private static final String CHECKS = "/metrics?scope=server&metrics=haproxy_server_check_code";
 
@@ -35,7 +35,7 @@ public record LocalHealthChecks(Machine machine) {
     // The metrics say what an API server has answered. They take much longer than the status.
     String checks =
         status.filter(HttpResponses::hasUnusualCheck).isPresent()
-            ? machine.node().ask(Node.LOOPBACK, port, CHECKS, PATIENCE)
+            ? machine.node().ask(HostSystem.LOOPBACK, port, CHECKS, PATIENCE)
             : "";
     return HttpResponses.loadBalancer(status, checks);
   }
@@ -50,6 +50,8 @@ public record LocalHealthChecks(Machine machine) {
   }
 
   private String askKubeVip(int network, String path) {
-    return machine.node().ask(Node.LOOPBACK, machine.slot().kubeVipPort(network), path, PATIENCE);
+    return machine
+        .node()
+        .ask(HostSystem.LOOPBACK, machine.slot().kubeVipPort(network), path, PATIENCE);
   }
 }

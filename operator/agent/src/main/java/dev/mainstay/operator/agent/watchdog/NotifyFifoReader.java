@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.watchdog;
 
-import dev.mainstay.operator.agent.node.Host;
+import dev.mainstay.operator.agent.node.AgentContext;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /** Reads keepalived's notify FIFO and keeps the state of each virtual IP in a file. */
-public record NotifyFifoReader(Host machine) {
+public record NotifyFifoReader(AgentContext machine) {
   /** keepalived also reports events such as MASTER_RX_LOWER_PRI. */
   private static final Set<String> STATES = Set.of("MASTER", "BACKUP", "FAULT", "STOP");
 

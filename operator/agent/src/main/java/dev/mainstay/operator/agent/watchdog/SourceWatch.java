@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.watchdog;
 
-import dev.mainstay.operator.agent.node.Host;
+import dev.mainstay.operator.agent.node.AgentContext;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.Link;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -23,15 +23,15 @@ import java.util.function.Consumer;
 public final class SourceWatch {
   private static final String PRIORITY = "10";
 
-  private final Host machine;
-  private final Node node;
+  private final AgentContext machine;
+  private final HostSystem node;
   private final Consumer<List<Link>> listener;
   private final SourceLoss loss = new SourceLoss();
   private boolean excluded;
   private Set<IpAddress> yielded = Set.of();
 
   /** {@code listener}: gets each look at the interfaces, after keepalived was told. */
-  public SourceWatch(Host machine, Consumer<List<Link>> listener) {
+  public SourceWatch(AgentContext machine, Consumer<List<Link>> listener) {
     this.listener = listener;
     this.machine = machine;
     this.node = machine.node();

@@ -5,9 +5,9 @@ import static dev.mainstay.operator.agent.node.ConfigBuilder.kubeVip;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
@@ -62,8 +62,8 @@ class BackendWatchTest {
 
   @BeforeEach
   void start() throws IOException {
-    Machine machine =
-        new Machine(node, new RunFolder(folder), new PortSlot(0), time, node.log::add);
+    EndpointAgentContext machine =
+        new EndpointAgentContext(node, new RunFolder(folder), new PortSlot(0), time, node.log::add);
     keepalived().activate(folder);
     held = new HeldAddresses(machine);
     var balancers = new Balancers();

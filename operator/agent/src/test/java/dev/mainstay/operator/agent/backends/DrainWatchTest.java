@@ -4,8 +4,8 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
@@ -40,7 +40,7 @@ class DrainWatchTest {
   private Set<String> down = Set.of();
   private ExcludedNodes excluded = ExcludedNodes.NONE;
   private Set<IpAddress> lossy = Set.of();
-  private Machine machine;
+  private EndpointAgentContext machine;
   private ReplicaSource<LeavingNodes> source;
   private ApiServers servers;
   private DrainWatch watch;

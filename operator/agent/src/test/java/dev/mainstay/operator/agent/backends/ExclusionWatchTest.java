@@ -3,8 +3,8 @@ package dev.mainstay.operator.agent.backends;
 import static dev.mainstay.operator.agent.node.ConfigBuilder.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ class ExclusionWatchTest {
   @BeforeEach
   void start(@TempDir Path run) throws IOException {
     keepalived().activate(run);
-    Machine machine = node.machine(run);
+    EndpointAgentContext machine = node.machine(run);
     source = ReplicaSource.excluded(machine, 9430, balancers::backends);
     servers = new ApiServers(machine, balancers, Runnable::run);
     // An exclusion needs no alternative.

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.backends.Handshakes.Result;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.RunFolder;
 import dev.mainstay.operator.agent.node.Time;
 import dev.mainstay.operator.protocol.net.PortSlot;
@@ -117,7 +117,7 @@ final class SimulatedHolder implements LoadBalancers, AutoCloseable {
   private void startAgent() {
     var node = new FakeNode();
     var time = new AgentTime(++agents);
-    var machine = new Machine(node, files, new PortSlot(0), time, node.log::add);
+    var machine = new EndpointAgentContext(node, files, new PortSlot(0), time, node.log::add);
     var held = new HeldAddresses(machine);
     node.add("192.0.2.100/32", "eth0");
     held.update(node.links());

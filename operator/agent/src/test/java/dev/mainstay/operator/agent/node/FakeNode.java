@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * A node in memory, with a clock that advances only when the agent waits. Its kernel has addresses,
  * which the command {@code ip} changes.
  */
-public final class FakeNode implements Node, Time {
+public final class FakeNode implements HostSystem, Time {
   private final List<InterfaceAddress> held = new ArrayList<>();
 
   /** Commands that changed something, and signals, in order. */
@@ -78,8 +78,8 @@ public final class FakeNode implements Node, Time {
     add("192.0.2.11/24", "eth0");
   }
 
-  public Machine machine(Path run) throws IOException {
-    return new Machine(this, new RunFolder(run), new PortSlot(0), this, log::add);
+  public EndpointAgentContext machine(Path run) throws IOException {
+    return new EndpointAgentContext(this, new RunFolder(run), new PortSlot(0), this, log::add);
   }
 
   /** Adds an address, as people do by hand. */

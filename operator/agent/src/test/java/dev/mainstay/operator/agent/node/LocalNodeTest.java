@@ -34,7 +34,7 @@ class LocalNodeTest {
   @RepeatedTest(50)
   void commandReturnsItsOutputWithErrors() {
     assertThat(node.run(List.of("sh", "-c", "cat; echo b >&2; exit 3"), "a\n"))
-        .isEqualTo(new Node.Output(3, "a\nb\n"));
+        .isEqualTo(new HostSystem.Output(3, "a\nb\n"));
     assertThat(node.run("no-such-command").ok()).isFalse();
   }
 
@@ -86,8 +86,9 @@ class LocalNodeTest {
       Thread.ofVirtual().start(() -> answer(server, answer, then.equals("end")));
 
       // Then
-      assertThat(node.ask(Node.LOOPBACK, server.getLocalPort(), "/", PATIENCE)).isEqualTo(read);
-      assertThat(node.listens(Node.LOOPBACK, server.getLocalPort())).isTrue();
+      assertThat(node.ask(HostSystem.LOOPBACK, server.getLocalPort(), "/", PATIENCE))
+          .isEqualTo(read);
+      assertThat(node.listens(HostSystem.LOOPBACK, server.getLocalPort())).isTrue();
     }
   }
 
@@ -113,7 +114,7 @@ class LocalNodeTest {
       long start = System.nanoTime();
 
       // Then
-      assertThat(node.ask(Node.LOOPBACK, server.getLocalPort(), "/", PATIENCE)).isEmpty();
+      assertThat(node.ask(HostSystem.LOOPBACK, server.getLocalPort(), "/", PATIENCE)).isEmpty();
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
     }
   }

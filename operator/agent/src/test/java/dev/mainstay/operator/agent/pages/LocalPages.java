@@ -2,7 +2,7 @@ package dev.mainstay.operator.agent.pages;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
 
-import dev.mainstay.operator.agent.node.Node;
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.pages.NodePages.Content;
 import dev.mainstay.operator.protocol.http.Page;
 import dev.mainstay.operator.protocol.http.PageServer;
@@ -32,7 +32,7 @@ final class LocalPages {
   static Socket connect(String from, int port, int connectMillis) throws IOException {
     var socket = new Socket();
     socket.bind(ip(from).socket(0));
-    socket.connect(Node.LOOPBACK.socket(port), connectMillis);
+    socket.connect(HostSystem.LOOPBACK.socket(port), connectMillis);
     return socket;
   }
 

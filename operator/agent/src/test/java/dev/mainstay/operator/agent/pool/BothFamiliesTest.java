@@ -6,7 +6,7 @@ import dev.mainstay.operator.protocol.http.HttpConnection.Answer;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
@@ -26,10 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A pool's agent with an address of each family. */
 class BothFamiliesTest {
   private static final IpAddress IPV6 = IpAddress.of("2001:db8::200");
-  private static final List<Seat> SEATS =
+  private static final List<PoolMember> SEATS =
       List.of(
-          new Seat("a", "eth0", IpAddress.of("2001:db8::11")),
-          new Seat("b", "eth0", IpAddress.of("2001:db8::12")));
+          new PoolMember("a", "eth0", IpAddress.of("2001:db8::11")),
+          new PoolMember("b", "eth0", IpAddress.of("2001:db8::12")));
   private static final PoolConfig BOTH = both(List.of());
 
   @TempDir private Path root;

@@ -9,7 +9,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.NodeStates;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -78,7 +78,7 @@ final class PoolNetwork {
   int vacantMillis;
 
   private final Map<String, PoolNode> nodes = new TreeMap<>();
-  private final List<Seat> seats = new ArrayList<>();
+  private final List<PoolMember> seats = new ArrayList<>();
   private final Map<String, Boolean> enabled = new HashMap<>();
   private final Map<String, Integer> killedAt = new HashMap<>();
   private int millis;
@@ -86,7 +86,7 @@ final class PoolNetwork {
   PoolNetwork(Path root) throws IOException {
     for (String name : NAMES) {
       var one = new PoolNode(root.resolve(name), name);
-      var seat = new Seat(name, "eth0", IpAddress.of("192.0.2.2" + seats.size()));
+      var seat = new PoolMember(name, "eth0", IpAddress.of("192.0.2.2" + seats.size()));
       one.node.add(seat.source() + "/24", "eth0");
       one.node.mac = name;
       one.node.chains.addAll(RULES);
@@ -147,7 +147,7 @@ final class PoolNetwork {
 
   private void connect(PoolNode one) {
     one.wire.unplugged = unplugged.contains(one.name);
-    for (Seat seat : seats) {
+    for (PoolMember seat : seats) {
       one.node.neighbours.put(
           seat.source(), reaches(one.name, seat.node()) ? List.of(seat.node()) : List.of());
     }

@@ -10,7 +10,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
@@ -29,8 +29,10 @@ final class PoolNode {
   static final IpAddress ADDRESS = IpAddress.of("192.0.2.200");
   static final IpAddress PEER = IpAddress.of("192.0.2.12");
   static final String OWN_MAC = "02:00:00:00:00:11";
-  static final List<Seat> SEATS =
-      List.of(new Seat("a", "eth0", IpAddress.of("192.0.2.11")), new Seat("b", "eth0", PEER));
+  static final List<PoolMember> SEATS =
+      List.of(
+          new PoolMember("a", "eth0", IpAddress.of("192.0.2.11")),
+          new PoolMember("b", "eth0", PEER));
 
   /** With an even router id, the address prefers "a". */
   static final Instance INSTANCE = new Instance(ADDRESS, 60, SEATS);

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.agent.runtime;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.watchdog.SourceWatch;
 import dev.mainstay.operator.testing.ReleasedMetrics;
 import java.io.IOException;
@@ -17,9 +17,9 @@ class ReleasedAgentMetricsTest {
   @EnabledOnOs(value = OS.LINUX, disabledReason = "the agent reads /proc")
   void releasedMetricsAreKept(@TempDir Path run) throws IOException {
     // Given
-    Machine machine = new FakeNode().machine(run);
+    EndpointAgentContext machine = new FakeNode().machine(run);
     var connections =
-        new DeadConnections(
+        new BackgroundWatches(
             machine, new HeldAddresses(machine), new SourceWatch(machine, _ -> {}), 9430);
 
     // When

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.LocalNode;
-import dev.mainstay.operator.agent.node.Node;
 import dev.mainstay.operator.agent.pages.LoadBalancerPage;
 import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
@@ -112,12 +112,13 @@ class LargePagesTest {
   }
 
   private static Optional<String> fetch(int port, AnswerLimit limit) {
-    return new ConnectionPool(() -> 0, limit).page(Node.LOOPBACK.socket(port), "/", "", PATIENCE);
+    return new ConnectionPool(() -> 0, limit)
+        .page(HostSystem.LOOPBACK.socket(port), "/", "", PATIENCE);
   }
 
   /** Each connection gets the next page. */
   private static ServerSocket serve(List<String> pages) throws IOException {
-    var server = new ServerSocket(0, 0, Node.LOOPBACK.inet());
+    var server = new ServerSocket(0, 0, HostSystem.LOOPBACK.inet());
     Thread.ofPlatform().daemon().start(() -> pages.forEach(page -> answer(server, page)));
     return server;
   }

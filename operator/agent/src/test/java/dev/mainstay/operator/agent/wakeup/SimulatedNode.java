@@ -2,9 +2,9 @@ package dev.mainstay.operator.agent.wakeup;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.HeldAddresses;
-import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +40,7 @@ final class SimulatedNode {
   SimulatedNode(Path folder, int number, String golden, List<SimulatedNode> cluster)
       throws IOException {
     address = "192.0.2.1" + number;
-    Machine machine = node.machine(folder.resolve("cp-" + number));
+    EndpointAgentContext machine = node.machine(folder.resolve("cp-" + number));
     Path file = Path.of("../golden", golden.replace("%d", "" + number));
     machine.files().propose(Files.readString(file));
     machine.files().accept();

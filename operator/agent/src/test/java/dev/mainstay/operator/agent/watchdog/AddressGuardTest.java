@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.ConfigBuilder;
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeArp;
 import dev.mainstay.operator.agent.node.FakeNode;
 import dev.mainstay.operator.agent.node.Keepalived;
-import dev.mainstay.operator.agent.node.Machine;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.VrrpState;
 import java.io.IOException;
@@ -40,7 +40,7 @@ class AddressGuardTest {
       this.process = process;
       node.mac = mac;
       node.add("192.0.2.100/32", "eth0");
-      Machine machine = node.machine(run);
+      EndpointAgentContext machine = node.machine(run);
       guard =
           new AddressGuard(
               machine,

@@ -3,8 +3,8 @@ package dev.mainstay.operator.agent.watchdog;
 import static dev.mainstay.operator.agent.node.ConfigBuilder.ADDRESS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.FakeNode;
-import dev.mainstay.operator.agent.node.Machine;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class NotifyFifoReaderTest {
   @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void readingEndsWhenKeepalivedIsKilled() throws Exception {
     // Given
-    Machine machine = node.machine(run);
+    EndpointAgentContext machine = node.machine(run);
     String fifo = machine.files().fifo().toString();
     new ProcessBuilder("mkfifo", fifo).start().waitFor();
     String keepalived = "exec >$0; echo INSTANCE 192.0.2.100 MASTER 170; kill -KILL $$";
@@ -36,7 +36,7 @@ class NotifyFifoReaderTest {
   @Test
   void keepsNewestStateAndTheTimeOfItsBeginning() throws IOException {
     // Given
-    Machine machine = node.machine(run);
+    EndpointAgentContext machine = node.machine(run);
     var reader = new NotifyFifoReader(machine);
 
     // When

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
+import dev.mainstay.operator.endpoint.plan.AllocationCheck;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
-import dev.mainstay.operator.endpoint.plan.Numbers;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
@@ -92,7 +92,7 @@ public final class Allocations {
    * @param configMaps of all endpoints
    * @param existing names of all resources
    */
-  Numbers numbers(
+  AllocationCheck numbers(
       ControlPlaneEndpoint endpoint, Collection<ConfigMap> configMaps, Set<String> existing) {
     String name = endpoint.getMetadata().getName();
     Map<String, Allocation> written = new TreeMap<>();
@@ -100,7 +100,7 @@ public final class Allocations {
     configMaps.forEach(config -> read(config, written, damaged));
     String damage = damaged.get(name);
     if (damage != null) {
-      throw new IllegalStateException(damage + ". " + Numbers.repair(name, namespace));
+      throw new IllegalStateException(damage + ". " + AllocationCheck.repair(name, namespace));
     }
     Map<String, Allocation> claims = claimed();
     Map<String, Allocation> others = new HashMap<>(written);
@@ -118,7 +118,7 @@ public final class Allocations {
             leftovers.put(owner, configured.contains(owner) ? a.instances().keySet() : Set.of()));
     damaged.keySet().forEach(owner -> leftovers.put(owner, Set.of()));
     leftovers.keySet().removeAll(existing);
-    return new Numbers(
+    return new AllocationCheck(
         name,
         new SlotAllocator(
             Optional.ofNullable(written.getOrDefault(name, claims.get(name))),
@@ -185,11 +185,11 @@ public final class Allocations {
       if (routerId == null || nic == null || vip.candidates() == null) {
         continue;
       }
-      Map<String, Allocation.Seat> seats = new TreeMap<>();
+      Map<String, Allocation.VrrpMember> seats = new TreeMap<>();
       // The status has the holder's interface only. It is used for the other nodes, too, until
       // their agents report theirs.
       vip.candidates()
-          .forEach(c -> seats.put(c.node(), new Allocation.Seat(c.priority(), nic, null)));
+          .forEach(c -> seats.put(c.node(), new Allocation.VrrpMember(c.priority(), nic, null)));
       IpAddress.parse(vip.address())
           .ifPresent(a -> instances.put(a, new Allocation.Instance(routerId, seats)));
     }

@@ -2,8 +2,8 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.rollout.EndPredecessor;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.endpoint.rollout.Provider;
@@ -16,7 +16,7 @@ import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import dev.mainstay.operator.vrrp.rollout.VacantAddresses;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -63,7 +63,11 @@ public final class Applier {
   }
 
   private void deleteOldHolderPod(
-      Snapshot snapshot, PlannedMoves moves, boolean planned, String node, @Nullable String pod) {
+      EndpointFacts snapshot,
+      PlannedMoves moves,
+      boolean planned,
+      String node,
+      @Nullable String pod) {
     if (planned) {
       moves.recordReplacement(node, snapshot.now());
     }
@@ -76,40 +80,40 @@ public final class Applier {
    * Throws KubernetesClientException if the API server refuses; the same step is tried again.
    */
   public void apply(
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       Drift drift,
       PlannedMoves moves,
       ChildSettings settings,
       Allocation allocation,
       Map<Component, Workload> wanted,
-      Step step) {
+      RolloutStep step) {
     if (snapshot.keepsAddress()) {
       moves.recordProviderChange(snapshot.now());
     }
     switch (step) {
-      case Step.Apply a ->
+      case RolloutStep.Apply a ->
           applyComponent(snapshot, drift, settings, allocation, wanted, a.component());
-      case Step.Remove r -> delete(snapshot, r.component());
+      case RolloutStep.Remove r -> delete(snapshot, r.component());
       case EndPredecessor e -> {
         moves.recordProviderChange(snapshot.now());
         leases.take(snapshot.name(), e.components());
         e.components().forEach(component -> delete(snapshot, component));
       }
-      case Step.ReplacePod r -> {
+      case RolloutStep.ReplacePod r -> {
         if (!r.component().balances()) {
           moves.recordReplacement(r.node(), snapshot.now());
         }
         log(snapshot, r.node(), "pod %s deleted, its replacement uses the new template", r.pod());
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
       }
-      case Step.WriteConfig w -> {
+      case RolloutStep.WriteConfig w -> {
         if (providers.of(snapshot.spec(), w.text()).getsLeasesBack()) {
           leases.giveBack(snapshot.name());
         }
         writeConfigs(snapshot, settings, allocation, Map.of(w.node(), w.text()));
       }
-      case Step.RestoreConfigs r -> writeConfigs(snapshot, settings, allocation, r.texts());
-      case Step.RemoveConfig r -> {
+      case RolloutStep.RestoreConfigs r -> writeConfigs(snapshot, settings, allocation, r.texts());
+      case RolloutStep.RemoveConfig r -> {
         Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
         files.remove(r.node());
         log(snapshot, r.node(), "keepalived configuration removed%s", "");
@@ -150,11 +154,12 @@ public final class Applier {
           snapshot.nodes().keySet().forEach(node -> nudgeLoadBalancers(snapshot, node));
         }
       }
-      case Step.Other o -> throw new IllegalStateException("not a step of an endpoint: " + o);
-      case Step.HandOver h -> {}
-      case Step.Wait w -> prune(snapshot, wanted);
-      case Step.Stop s -> prune(snapshot, wanted);
-      case Step.Done d -> prune(snapshot, wanted);
+      case RolloutStep.Other o ->
+          throw new IllegalStateException("not a step of an endpoint: " + o);
+      case RolloutStep.HandOver h -> {}
+      case RolloutStep.Wait w -> prune(snapshot, wanted);
+      case RolloutStep.Stop s -> prune(snapshot, wanted);
+      case RolloutStep.Done d -> prune(snapshot, wanted);
     }
   }
 
@@ -162,7 +167,7 @@ public final class Applier {
    * Deletes configurations that nothing names. A configuration that is gone already causes no
    * error.
    */
-  private void prune(Snapshot snapshot, Map<Component, Workload> wanted) {
+  private void prune(EndpointFacts snapshot, Map<Component, Workload> wanted) {
     for (String name : OldConfigs.of(snapshot, wanted.values())) {
       LOG.atInfo()
           .addKeyValue("name", snapshot.name())
@@ -172,7 +177,10 @@ public final class Applier {
   }
 
   private void writeConfigs(
-      Snapshot snapshot, ChildSettings settings, Allocation allocation, Map<String, String> texts) {
+      EndpointFacts snapshot,
+      ChildSettings settings,
+      Allocation allocation,
+      Map<String, String> texts) {
     Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
     files.putAll(texts);
     texts.forEach(
@@ -188,14 +196,14 @@ public final class Applier {
    * read. Otherwise a leader that was frozen for a while would remove a node that the next leader
    * added. Empty if somebody changed it.
    */
-  private Optional<ConfigMap> applyIfUnchanged(Snapshot snapshot, ConfigMap vip) {
+  private Optional<ConfigMap> applyIfUnchanged(EndpointFacts snapshot, ConfigMap vip) {
     int firstRouterId = snapshot.spec().haproxyKeepalived().virtualRouterId();
     vip.getMetadata().getAnnotations().put(Labels.FIRST_ROUTER_ID, String.valueOf(firstRouterId));
     return applyAsRead(snapshot, vip);
   }
 
   /** Empty if the ConfigMap has changed since the snapshot. */
-  private Optional<ConfigMap> applyAsRead(Snapshot snapshot, ConfigMap map) {
+  private Optional<ConfigMap> applyAsRead(EndpointFacts snapshot, ConfigMap map) {
     String name = map.getMetadata().getName();
     ConfigMap read = snapshot.configMaps().get(name);
     if (read != null) {
@@ -215,7 +223,7 @@ public final class Applier {
   }
 
   private void applyComponent(
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       Drift drift,
       ChildSettings settings,
       Allocation allocation,
@@ -245,7 +253,7 @@ public final class Applier {
   }
 
   /** Deletes the DaemonSet of this component, if it exists, and with it its pods. */
-  void delete(Snapshot snapshot, Component component) {
+  void delete(EndpointFacts snapshot, Component component) {
     DaemonSet set = snapshot.daemonSets().get(component);
     if (set != null) {
       LOG.atInfo().addKeyValue("name", snapshot.name()).log("{} deleted", component.text());
@@ -271,16 +279,16 @@ public final class Applier {
    * Changes an annotation of the pod, so that the kubelet updates the pod's volumes at once instead
    * of after a minute. The value is the time, because the same value again would be no change.
    */
-  public void nudge(Snapshot snapshot, String node) {
+  public void nudge(EndpointFacts snapshot, String node) {
     nudge(snapshot, node, Component.VIP::equals);
   }
 
   /** The same for the pods that read the list of API servers. */
-  public void nudgeLoadBalancers(Snapshot snapshot, String node) {
+  public void nudgeLoadBalancers(EndpointFacts snapshot, String node) {
     nudge(snapshot, node, Component::balances);
   }
 
-  private void nudge(Snapshot snapshot, String node, Predicate<Component> components) {
+  private void nudge(EndpointFacts snapshot, String node, Predicate<Component> components) {
     snapshot.pods().stream()
         .filter(p -> Component.of(p).filter(components).isPresent())
         .filter(p -> node.equals(p.getSpec().getNodeName()))
@@ -305,7 +313,7 @@ public final class Applier {
     }
   }
 
-  private static void log(Snapshot snapshot, String node, String text, String detail) {
+  private static void log(EndpointFacts snapshot, String node, String text, String detail) {
     LOG.atInfo()
         .addKeyValue("name", snapshot.name())
         .addKeyValue("node", node)

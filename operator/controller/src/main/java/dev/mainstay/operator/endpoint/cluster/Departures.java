@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.cluster;
 
-import dev.mainstay.operator.endpoint.facts.Shrink;
-import dev.mainstay.operator.endpoint.facts.Shrink.Answer;
+import dev.mainstay.operator.endpoint.facts.NodeRemovalCheck;
+import dev.mainstay.operator.endpoint.facts.NodeRemovalCheck.Answer;
 import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.kube.Nodes;
@@ -26,7 +26,7 @@ public final class Departures {
     this.cluster = cluster;
   }
 
-  Shrink of(
+  NodeRemovalCheck of(
       String endpoint,
       Allocation previous,
       Map<String, Node> nodes,
@@ -40,13 +40,13 @@ public final class Departures {
     participants.stream()
         .filter(node -> !nodes.containsKey(node))
         .forEach(node -> missing.put(node, ask(node, labels)));
-    Set<String> left = Shrink.leaving(missing);
+    Set<String> left = NodeRemovalCheck.leaving(missing);
     leaving.retain(left);
     Set<String> before =
         left.stream()
             .filter(node -> leaving.time(node, true).compareTo(BETWEEN_READS) >= 0)
             .collect(Collectors.toSet());
-    return Shrink.of(endpoint, participants, missing, before);
+    return NodeRemovalCheck.of(endpoint, participants, missing, before);
   }
 
   private Answer ask(String node, Map<String, String> labels) {

@@ -2,8 +2,8 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -42,7 +42,7 @@ public final class Drift {
    * yet which nodes are selected or keep their pods. A DaemonSet that does not exist is not
    * damaged.
    */
-  public Set<Component> damaged(Snapshot snapshot, Map<Component, Workload> wanted) {
+  public Set<Component> damaged(EndpointFacts snapshot, Map<Component, Workload> wanted) {
     Set<Component> damaged = new TreeSet<>();
     wanted.forEach(
         (component, objects) -> {

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.cluster;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.cluster;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import io.fabric8.kubernetes.api.model.PodSpec;
@@ -24,7 +24,7 @@ final class OldConfigs {
 
   private OldConfigs() {}
 
-  static List<String> of(Snapshot snapshot, Collection<Workload> wanted) {
+  static List<String> of(EndpointFacts snapshot, Collection<Workload> wanted) {
     Set<String> named = new HashSet<>();
     wanted.stream()
         .flatMap(w -> w.configs().stream())

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
-import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.Other;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.NodeConfig;

@@ -2,8 +2,8 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.DeletionPolicy;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.gate.Consent;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
@@ -103,7 +103,7 @@ public record Remover(
    * @return what is being waited for; empty when nothing is left to do
    */
   public Optional<String> removeNext(
-      Snapshot snapshot, RemovalMemory memory, ChildSettings settings, Provider running) {
+      EndpointFacts snapshot, RemovalMemory memory, ChildSettings settings, Provider running) {
     ControlPlaneEndpoint endpoint = snapshot.endpoint();
     if (!endpoint.hasFinalizer(FINALIZER)) {
       return Optional.empty();
@@ -169,7 +169,7 @@ public record Remover(
   }
 
   private void removeConfigs(
-      Snapshot snapshot, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
+      EndpointFacts snapshot, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
     Map<String, String> left = new TreeMap<>(snapshot.nodeConfigs());
     left.keySet().removeAll(nodes);
     log(snapshot, "stopping keepalived on " + String.join(", ", nodes));
@@ -182,7 +182,7 @@ public record Remover(
    * Virtual IPs that stay on their node, because the cluster would lose its API without them, or
    * the user asks for it.
    */
-  private static Set<IpAddress> kept(Snapshot snapshot) {
+  private static Set<IpAddress> kept(EndpointFacts snapshot) {
     // An edit that was held back has removed an address from the spec only.
     Set<IpAddress> addresses = new TreeSet<>(snapshot.addresses());
     addresses.addAll(snapshot.planes().own().addresses());
@@ -193,7 +193,7 @@ public record Remover(
     return addresses;
   }
 
-  private static String keeper(Snapshot snapshot) {
+  private static String keeper(EndpointFacts snapshot) {
     return "ConfigMap "
         + NamedServer.KUBEADM
         + (Consent.of(snapshot, Labels.KEEP).values().isEmpty()
@@ -201,7 +201,7 @@ public record Remover(
             : " or the annotation " + Labels.KEEP);
   }
 
-  private void release(Snapshot snapshot, RemovalMemory memory, Set<String> unconfirmed) {
+  private void release(EndpointFacts snapshot, RemovalMemory memory, Set<String> unconfirmed) {
     applier.deleteLeases(snapshot.name());
     ControlPlaneEndpoint endpoint = snapshot.endpoint();
     Set<IpAddress> kept = memory.kept.isEmpty() ? kept(snapshot) : memory.kept;
@@ -258,7 +258,7 @@ public record Remover(
             Serialization.asJson(Map.of("metadata", metadata)));
   }
 
-  private Removal.State state(Snapshot snapshot, Duration age) {
+  private Removal.State state(EndpointFacts snapshot, Duration age) {
     Set<String> running = new TreeSet<>();
     Set<String> holders = new TreeSet<>();
     snapshot
@@ -317,7 +317,7 @@ public record Remover(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static void log(Snapshot snapshot, String text) {
+  private static void log(EndpointFacts snapshot, String text) {
     log(snapshot.name(), text);
   }
 

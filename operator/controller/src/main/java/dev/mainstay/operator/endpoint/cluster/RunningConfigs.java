@@ -30,7 +30,7 @@ final class RunningConfigs {
     Map<String, RunningConfig> others = new TreeMap<>();
     sources
         .daemonSets
-        .list(set -> !Gatherer.labelled(set, name))
+        .list(set -> !EndpointFactsReader.labelled(set, name))
         .map(set -> set.getMetadata().getLabels().get(Labels.ENDPOINT))
         .filter(Objects::nonNull)
         .forEach(other -> others.computeIfAbsent(other, o -> read(o, sources)));
@@ -43,9 +43,9 @@ final class RunningConfigs {
 
   private static RunningConfig read(String name, Sources sources) {
     return RunningConfig.of(
-        sources.daemonSets.list(set -> Gatherer.labelled(set, name)).toList(),
-        sources.pods().filter(pod -> Gatherer.labelled(pod, name)).toList(),
-        sources.configMaps.list(config -> Gatherer.labelled(config, name)).toList());
+        sources.daemonSets.list(set -> EndpointFactsReader.labelled(set, name)).toList(),
+        sources.pods().filter(pod -> EndpointFactsReader.labelled(pod, name)).toList(),
+        sources.configMaps.list(config -> EndpointFactsReader.labelled(config, name)).toList());
   }
 
   /**

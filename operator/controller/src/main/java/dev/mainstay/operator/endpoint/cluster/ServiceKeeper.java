@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.cluster;
 
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.gate.EditPolicy;
 import dev.mainstay.operator.endpoint.service.Destination;
 import dev.mainstay.operator.endpoint.service.KeptPort;
@@ -13,9 +13,9 @@ import dev.mainstay.operator.endpoint.service.ServiceTexts;
 import dev.mainstay.operator.endpoint.service.ServiceWish;
 import dev.mainstay.operator.endpoint.service.ServiceWrite;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.status.Verdict;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -61,7 +61,7 @@ public final class ServiceKeeper {
    *
    * @param removing whether the data plane is being removed
    */
-  public ServiceOutcome reconcile(Snapshot snapshot, boolean removing) {
+  public ServiceOutcome reconcile(EndpointFacts snapshot, boolean removing) {
     Optional<Condition> before = condition(snapshot);
     boolean used =
         snapshot.spec().servesKubernetesService()
@@ -71,7 +71,7 @@ public final class ServiceKeeper {
     }
     if (used && !removing && isAhead(snapshot)) {
       return new ServiceOutcome(
-          Line.unknown(
+          ConditionResult.unknown(
               "Service default/kubernetes is left as it is until the data plane has the addresses"
                   + " and the port of the spec."),
           false);
@@ -99,7 +99,7 @@ public final class ServiceKeeper {
   }
 
   /** Whether the spec would send pods to an address or a port that is not served. */
-  private static boolean isAhead(Snapshot snapshot) {
+  private static boolean isAhead(EndpointFacts snapshot) {
     return !(EditPolicy.mayApply(snapshot) instanceof Verdict.Allow)
         || snapshot.planes().own().ports().stream()
             .anyMatch(port -> port != snapshot.spec().port());
@@ -113,7 +113,7 @@ public final class ServiceKeeper {
     labelledSince =
         is.main().owner() == null ? Optional.empty() : Optional.of(labelledSince.orElse(now));
     boolean involved = is.name(wish.name()) || (wish.wanted() && wish.refusal().isEmpty());
-    Line line =
+    ConditionResult line =
         involved
             ? write(wish, is, paused, has(before, EndpointReason.API_SERVER_WRITES_SERVICE))
             : wish.refusal().filter(_ -> wish.wanted()).orElse(ServiceTexts.NOT_REQUESTED);
@@ -125,7 +125,8 @@ public final class ServiceKeeper {
   }
 
   /** A failure is only reported, so that the data plane is still looked after. */
-  private Line write(ServiceWish wish, ServiceObjects is, boolean paused, boolean overwritten) {
+  private ConditionResult write(
+      ServiceWish wish, ServiceObjects is, boolean paused, boolean overwritten) {
     var history =
         new ServiceRules.History(
             labelledSince.map(this::since).orElse(Duration.ZERO),
@@ -161,8 +162,8 @@ public final class ServiceKeeper {
     return e.getCode() == HttpURLConnection.HTTP_FORBIDDEN;
   }
 
-  private static Line notRead(KubernetesClientException e) {
-    return Line.unknown(
+  private static ConditionResult notRead(KubernetesClientException e) {
+    return ConditionResult.unknown(
         "The addresses of Service default/kubernetes could not be read: " + RootCause.of(e));
   }
 
@@ -170,7 +171,7 @@ public final class ServiceKeeper {
     return Duration.ofNanos(nanos.getAsLong() - time);
   }
 
-  private static Optional<Condition> condition(Snapshot snapshot) {
+  private static Optional<Condition> condition(EndpointFacts snapshot) {
     return Optional.ofNullable(snapshot.status())
         .map(ControlPlaneEndpointStatus::conditions)
         .stream()

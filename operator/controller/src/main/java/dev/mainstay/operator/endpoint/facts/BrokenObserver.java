@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,8 @@ import java.util.TreeMap;
  * @param own what it sees
  * @param peers by healthy node, what its replica sees
  */
-record BrokenObserver(String self, HolderSight own, Map<String, HolderSight> peers, Instant now) {
+record BrokenObserver(
+    String self, HolderObservation own, Map<String, HolderObservation> peers, Instant now) {
   /** Leaves out the virtual IPs of which nothing reliable is known. */
   Map<IpAddress, AddressView> corrected(Map<IpAddress, AddressView> probes) {
     Map<IpAddress, AddressView> answers = new TreeMap<>();
@@ -32,10 +33,11 @@ record BrokenObserver(String self, HolderSight own, Map<String, HolderSight> pee
   }
 
   /** What this replica adds to the others' sights. Their answers must not count twice. */
-  HolderSight contribution(HolderSight corrected) {
+  HolderObservation contribution(HolderObservation corrected) {
     Map<IpAddress, String> answers = new TreeMap<>(corrected.answers());
     answers.keySet().removeIf(address -> answerToPeers(address).isPresent());
-    return new HolderSight(answers, corrected.claims(), corrected.kernels(), corrected.heard());
+    return new HolderObservation(
+        answers, corrected.claims(), corrected.kernels(), corrected.heard());
   }
 
   private Optional<String> answerToPeers(IpAddress address) {

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.facts;
 
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ public record HolderViews(
     boolean leased) {
 
   /** Joins what the replicas see; {@code sights} by node of the replica. */
-  static HolderViews of(IpAddress address, Map<String, HolderSight> sights, boolean leased) {
+  static HolderViews of(IpAddress address, Map<String, HolderObservation> sights, boolean leased) {
     Set<String> claims = new TreeSet<>();
     Set<String> kernels = new TreeSet<>();
     Set<String> heard = new TreeSet<>();

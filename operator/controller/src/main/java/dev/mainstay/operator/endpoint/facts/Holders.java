@@ -2,13 +2,13 @@ package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
  */
 public record Holders(
     Map<IpAddress, AddressView> answers,
-    HolderSight own,
+    HolderObservation own,
     Set<String> reporting,
     List<HolderViews> views,
     Set<String> replicas,
@@ -63,7 +63,7 @@ public record Holders(
       EndpointView view,
       Instant now,
       String self,
-      Map<String, HolderSight> peers,
+      Map<String, HolderObservation> peers,
       Map<IpAddress, String> leases) {
     Map<IpAddress, AddressView> probes = new TreeMap<>();
     view.addresses()
@@ -73,15 +73,15 @@ public record Holders(
                 probes.put(address, seen);
               }
             });
-    HolderSight sight = view.holders(now);
+    HolderObservation sight = view.holders(now);
     PartialFailures broken = view.partialFailures(now);
-    Map<String, HolderSight> all = new TreeMap<>(peers);
+    Map<String, HolderObservation> all = new TreeMap<>(peers);
     all.keySet().removeIf(broken::contains);
     var observer = new BrokenObserver(self, sight, Map.copyOf(all), now);
     Map<IpAddress, AddressView> answers =
         broken.contains(self) ? observer.corrected(probes) : probes;
-    HolderSight own =
-        new HolderSight(
+    HolderObservation own =
+        new HolderObservation(
             EndpointView.answers(answers),
             among(nodes, addresses, sight.claims()),
             among(nodes, addresses, sight.kernels()),
@@ -99,14 +99,15 @@ public record Holders(
     return new Holders(
         answers,
         own,
-        Snapshot.reports(nodes, view, now).keySet(),
+        EndpointFacts.reports(nodes, view, now).keySet(),
         addresses.stream().map(address -> HolderViews.of(address, all, leased)).toList(),
         replicas,
         dead(answers, now),
         ports(all));
   }
 
-  private static Map<IpAddress, Map<String, PortCheck>> ports(Map<String, HolderSight> sights) {
+  private static Map<IpAddress, Map<String, PortCheck>> ports(
+      Map<String, HolderObservation> sights) {
     Map<IpAddress, Map<String, PortCheck>> ports = new TreeMap<>();
     sights.forEach(
         (replica, sight) ->
@@ -243,16 +244,16 @@ public record Holders(
    * Why it is not certain that exactly one node holds each virtual IP; empty if it is. The message
    * names the address, what each source says and, where there is one, the remedy.
    */
-  public Optional<Line> doubt() {
+  public Optional<ConditionResult> doubt() {
     return doubt(views);
   }
 
   /** The same for some of the virtual IPs. */
-  public Optional<Line> doubt(Predicate<IpAddress> addresses) {
+  public Optional<ConditionResult> doubt(Predicate<IpAddress> addresses) {
     return doubt(views.stream().filter(view -> addresses.test(view.address())).toList());
   }
 
-  static Optional<Line> doubt(List<HolderViews> views) {
+  static Optional<ConditionResult> doubt(List<HolderViews> views) {
     return views.stream()
         .filter(HolderViews::severalHolders)
         .findFirst()
@@ -261,10 +262,10 @@ public record Holders(
         .map(Holders::doubt);
   }
 
-  private static Line doubt(HolderViews view) {
+  private static ConditionResult doubt(HolderViews view) {
     if (view.severalHolders()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.SEVERAL_HOLDERS,
           "Virtual IP %s: %s. %s"
               .formatted(
@@ -275,14 +276,14 @@ public record Holders(
                       : "Check that VRRP (IP protocol 112) passes between these nodes."));
     }
     return view.named().isEmpty()
-        ? new Line(
-            Truth.FALSE,
+        ? new ConditionResult(
+            ConditionStatus.FALSE,
             EndpointReason.NO_HOLDER,
             ("No node is known to hold virtual IP %s. A node whose agent does not report"
                     + " may still hold it.")
                 .formatted(view.address()))
-        : new Line(
-            Truth.FALSE,
+        : new ConditionResult(
+            ConditionStatus.FALSE,
             EndpointReason.VIEWS_DISAGREE,
             "Virtual IP %s: %s.".formatted(view.address(), view.text()));
   }

@@ -21,7 +21,7 @@ public final class ServedSpec {
   private ServedSpec() {}
 
   /** A copy of the resource with the addresses, the port and the nodes of its data plane. */
-  public static ControlPlaneEndpoint of(Snapshot snapshot) {
+  public static ControlPlaneEndpoint of(EndpointFacts snapshot) {
     ControlPlaneEndpointSpec spec = snapshot.spec();
     RunningConfig own = snapshot.planes().own();
     Map<String, String> labels = own.nodeLabels().orElse(spec.nodeLabels());
@@ -48,7 +48,7 @@ public final class ServedSpec {
   }
 
   /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
-  private static List<VirtualIP> virtualIps(Snapshot snapshot) {
+  private static List<VirtualIP> virtualIps(EndpointFacts snapshot) {
     List<IpAddress> order =
         snapshot.nodeConfigs().values().stream()
             .flatMap(text -> NodeConfig.read(text).vips().stream())
@@ -61,11 +61,11 @@ public final class ServedSpec {
         .toList();
   }
 
-  private static VirtualIP virtualIp(Snapshot snapshot, IpAddress address) {
+  private static VirtualIP virtualIp(EndpointFacts snapshot, IpAddress address) {
     List<String> nics =
         Stream.ofNullable(snapshot.allocation().instances().get(address))
             .flatMap(instance -> instance.seats().values().stream())
-            .map(Allocation.Seat::iface)
+            .map(Allocation.VrrpMember::iface)
             .filter(nic -> !nic.equals(SpecValues.LOOPBACK))
             .distinct()
             .toList();

@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class Withdrawals {
   private List<Transition> moves = List.of();
 
   /** Compares with the last snapshot. Returns the moves of the last minute. */
-  public List<Transition> next(Snapshot snapshot) {
+  public List<Transition> next(EndpointFacts snapshot) {
     Map<IpAddress, Set<String>> known = before == null ? fromStatus(snapshot) : before;
     Map<IpAddress, Set<String>> now = new TreeMap<>();
     List<Transition> next =
@@ -58,7 +58,7 @@ public final class Withdrawals {
   }
 
   /** A new leader knows from the status who announced the addresses. */
-  private static Map<IpAddress, Set<String>> fromStatus(Snapshot snapshot) {
+  private static Map<IpAddress, Set<String>> fromStatus(EndpointFacts snapshot) {
     Map<IpAddress, Set<String>> known = new TreeMap<>();
     Optional.ofNullable(snapshot.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
         .flatMap(List::stream)
@@ -72,16 +72,16 @@ public final class Withdrawals {
   }
 
   /** An agent is silent for some seconds while its pod is replaced. kube-vip goes on announcing. */
-  private static boolean isOnlySilent(Snapshot snapshot, String node) {
+  private static boolean isOnlySilent(EndpointFacts snapshot, String node) {
     return snapshot.ready(node) && !snapshot.reports().containsKey(node);
   }
 
   /** A dead node announced the address until its last report, or a little longer. */
-  private static Instant at(Snapshot snapshot, String node) {
+  private static Instant at(EndpointFacts snapshot, String node) {
     return snapshot.reports().containsKey(node)
         ? snapshot.now()
         : Optional.ofNullable(snapshot.view().nodes().get(node))
-            .map(NodeSight::seen)
+            .map(NodeObservation::seen)
             .orElse(snapshot.now());
   }
 }

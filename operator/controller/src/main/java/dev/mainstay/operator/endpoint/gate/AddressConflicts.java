@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.AddressProbe;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -31,7 +31,7 @@ public final class AddressConflicts {
    * A kubelet without --node-ip takes any address of its interfaces for its own, also the virtual
    * IP. The node's backend and VRRP source would then be the virtual IP itself.
    */
-  public static Verdict noKubeletTookOurs(Snapshot snapshot) {
+  public static Verdict noKubeletTookOurs(EndpointFacts snapshot) {
     for (IpAddress address : snapshot.addresses()) {
       List<String> nodes =
           snapshot.cluster().nodes().stream()
@@ -72,7 +72,7 @@ public final class AddressConflicts {
    * Before an address is first used, no other host may have it. A selected node that has it may
    * keep it. An address that is already served answers because of us, so it is not checked.
    */
-  public static Verdict nobodyHasNewOnes(Snapshot snapshot) {
+  public static Verdict nobodyHasNewOnes(EndpointFacts snapshot) {
     for (IpAddress address : snapshot.addresses()) {
       if (snapshot.served().contains(address)) {
         continue;
@@ -123,7 +123,8 @@ public final class AddressConflicts {
   }
 
   /** Checks whether the nodes that have the address may keep it. */
-  private static Verdict nodesHave(Snapshot snapshot, IpAddress address, AddressProbe.Use use) {
+  private static Verdict nodesHave(
+      EndpointFacts snapshot, IpAddress address, AddressProbe.Use use) {
     Set<String> nodes = snapshot.former().of(address);
     String other = use.hardwareAddress();
     if (other != null && !snapshot.former().isNodes(address, other)) {
@@ -167,7 +168,7 @@ public final class AddressConflicts {
    * The operator may read only the default Lease of kube-vip. Another kube-vip is known by its
    * port, but so is one that serves only Services, and only the user can tell them apart.
    */
-  private static Verdict noUnknownKubeVip(Snapshot snapshot, IpAddress address) {
+  private static Verdict noUnknownKubeVip(EndpointFacts snapshot, IpAddress address) {
     Consent consent = Consent.of(snapshot, Labels.ADOPT);
     if (snapshot.former().kubeVip() != null || consent.covers(address.toString())) {
       return new Allow();
@@ -199,13 +200,13 @@ public final class AddressConflicts {
   }
 
   /** A keepalived that waits for another program has no state yet. */
-  private static boolean runsKeepalived(Snapshot snapshot) {
+  private static boolean runsKeepalived(EndpointFacts snapshot) {
     return snapshot.reports().values().stream()
         .flatMap(report -> report.vrrp().stream())
         .anyMatch(vrrp -> Set.of("MASTER", "BACKUP", "FAULT").contains(vrrp.state()));
   }
 
-  private static Verdict leftBehind(Snapshot snapshot, IpAddress address, String deleted) {
+  private static Verdict leftBehind(EndpointFacts snapshot, IpAddress address, String deleted) {
     return new Reject(
         EndpointReason.ADDRESS_IN_USE,
         "ControlPlaneEndpoint %s: %s is still served by what the deleted ControlPlaneEndpoint %s left"
@@ -215,7 +216,7 @@ public final class AddressConflicts {
                 .formatted(deleted, snapshot.leftovers().removal(List.of(deleted))));
   }
 
-  private static String field(Snapshot snapshot, IpAddress address) {
+  private static String field(EndpointFacts snapshot, IpAddress address) {
     return "spec.virtualIPs[%d].address %s"
         .formatted(snapshot.addresses().indexOf(address), address);
   }

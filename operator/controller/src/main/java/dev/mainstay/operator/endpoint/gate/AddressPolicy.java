@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.gate;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.address;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.subject;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -26,7 +26,7 @@ import java.util.Optional;
 final class AddressPolicy {
   private AddressPolicy() {}
 
-  static Verdict belongsToThisResource(Snapshot snapshot, VirtualAddress vip) {
+  static Verdict belongsToThisResource(EndpointFacts snapshot, VirtualAddress vip) {
     return snapshot.cluster().older().stream()
         .filter(o -> SpecValues.addresses(o.spec()).contains(vip.address()))
         .findFirst()
@@ -41,7 +41,7 @@ final class AddressPolicy {
   }
 
   /** Another resource serves an address that its spec has lost while that edit is held back. */
-  private static Verdict isServedByNoOther(Snapshot snapshot, VirtualAddress vip) {
+  private static Verdict isServedByNoOther(EndpointFacts snapshot, VirtualAddress vip) {
     return snapshot.planes().others().entrySet().stream()
         .filter(other -> !snapshot.served().contains(vip.address()))
         .filter(other -> other.getValue().addresses().contains(vip.address()))
@@ -58,7 +58,7 @@ final class AddressPolicy {
         .orElse(new Allow());
   }
 
-  static Verdict isNoNodesAddress(Snapshot snapshot, VirtualAddress vip) {
+  static Verdict isNoNodesAddress(EndpointFacts snapshot, VirtualAddress vip) {
     Optional<String> listing =
         snapshot.cluster().nodes().stream()
             .filter(n -> n.lists(vip.address()))
@@ -77,7 +77,7 @@ final class AddressPolicy {
             .orElse("");
     return taken
         ? new Reject(
-            EndpointReason.ADDRESS_IS_A_NODES,
+            EndpointReason.ADDRESS_BELONGS_TO_NODE,
             "%s: %s is a node's own address. Choose a free address of the same subnet.%s"
                 .formatted(subject(snapshot), address(snapshot, vip), mistaken))
         : new Allow();
@@ -88,7 +88,7 @@ final class AddressPolicy {
    * subnet, somebody added this one by hand, often with the subnet's prefix length, and the node
    * may keep it.
    */
-  private static boolean isOnlyAddress(Snapshot snapshot, VirtualAddress vip) {
+  private static boolean isOnlyAddress(EndpointFacts snapshot, VirtualAddress vip) {
     List<IpAddress> virtualIps = snapshot.addresses();
     return snapshot.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
@@ -105,13 +105,13 @@ final class AddressPolicy {
                                 .noneMatch(other -> cidr.contains(other))));
   }
 
-  static Verdict isOutsidePodRanges(Snapshot snapshot, VirtualAddress vip) {
+  static Verdict isOutsidePodRanges(EndpointFacts snapshot, VirtualAddress vip) {
     List<IpPrefix> ranges =
         snapshot.cluster().nodes().stream().flatMap(node -> node.podCidrs().stream()).toList();
     return outside(snapshot, vip, ranges, "pod range", EndpointReason.ADDRESS_IN_POD_RANGE);
   }
 
-  static Verdict isOutsideServiceRanges(Snapshot snapshot, VirtualAddress vip) {
+  static Verdict isOutsideServiceRanges(EndpointFacts snapshot, VirtualAddress vip) {
     return outside(
         snapshot,
         vip,
@@ -121,7 +121,7 @@ final class AddressPolicy {
   }
 
   private static Verdict outside(
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       VirtualAddress vip,
       Collection<IpPrefix> ranges,
       String what,

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.report.ClusterUse;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class ClusterAddresses {
   private ClusterAddresses() {}
 
-  static Verdict stay(Snapshot snapshot) {
+  static Verdict stay(EndpointFacts snapshot) {
     Consent consent = Consent.of(snapshot, Labels.GIVE_UP);
     for (IpAddress address : new TreeSet<>(snapshot.planes().given())) {
       if (snapshot.addresses().contains(address) || consent.covers(address.toString())) {
@@ -42,7 +42,7 @@ final class ClusterAddresses {
   }
 
   /** Who names the address. A name that does not resolve counts only while the address works. */
-  private static Optional<String> use(Snapshot snapshot, IpAddress address) {
+  private static Optional<String> use(EndpointFacts snapshot, IpAddress address) {
     Map<String, Set<IpAddress>> resolved = snapshot.findings().resolved();
     Map<String, String> servers = new LinkedHashMap<>();
     snapshot
@@ -70,6 +70,6 @@ final class ClusterAddresses {
   }
 
   private static Set<String> names(String server) {
-    return ClusterUse.names(List.of(new Snapshot.NamedServer("", server)));
+    return ClusterUse.names(List.of(new EndpointFacts.NamedServer("", server)));
   }
 }

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.List;
@@ -15,7 +15,7 @@ public record Consent(String endpoint, String annotation, List<String> values) {
   private static final int MOST = 16;
 
   /** Keeps only words that are safe in the shell, because {@link #command} repeats them. */
-  public static Consent of(Snapshot snapshot, String annotation) {
+  public static Consent of(EndpointFacts snapshot, String annotation) {
     return new Consent(
         snapshot.name(),
         annotation,

@@ -1,14 +1,14 @@
 package dev.mainstay.operator.endpoint.gate;
 
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
-import dev.mainstay.operator.vrrp.plan.Allocation.Seat;
+import dev.mainstay.operator.vrrp.plan.Allocation.VrrpMember;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.Placement;
 import dev.mainstay.operator.vrrp.plan.VirtualAddress;
@@ -30,7 +30,7 @@ public final class EditPolicy {
   private EditPolicy() {}
 
   /** Reject if the spec differs from what is served in a way that clients would notice. */
-  public static Verdict mayApply(Snapshot snapshot) {
+  public static Verdict mayApply(EndpointFacts snapshot) {
     if (snapshot.planes().serving().isEmpty()) {
       return ClusterAddresses.stay(snapshot);
     }
@@ -47,7 +47,7 @@ public final class EditPolicy {
   }
 
   /** With BGP the addresses are on other networks, so the nodes cannot change from or to it. */
-  private static Optional<Verdict> routing(Snapshot snapshot) {
+  private static Optional<Verdict> routing(EndpointFacts snapshot) {
     boolean routed = snapshot.spec().routed();
     return snapshot.planes().serving().stream()
         .flatMap(address -> seats(snapshot, address).values().stream())
@@ -65,7 +65,7 @@ public final class EditPolicy {
                     SECOND_RESOURCE));
   }
 
-  private static Optional<Verdict> routerId(Snapshot snapshot) {
+  private static Optional<Verdict> routerId(EndpointFacts snapshot) {
     int wanted = snapshot.spec().haproxyKeepalived().virtualRouterId();
     return own(snapshot)
         .firstRouterId()
@@ -81,7 +81,7 @@ public final class EditPolicy {
   }
 
   /** A control-plane node that joins does no harm. Labels make nodes leave one at a time. */
-  private static Optional<Verdict> nodes(Snapshot snapshot) {
+  private static Optional<Verdict> nodes(EndpointFacts snapshot) {
     Map<String, String> wanted = snapshot.spec().nodeLabels();
     Map<String, String> before = own(snapshot).nodeLabels().orElse(wanted);
     String affected =
@@ -110,7 +110,7 @@ public final class EditPolicy {
                 "label the nodes so that both selectors match the same ones."));
   }
 
-  private static Optional<Verdict> port(Snapshot snapshot) {
+  private static Optional<Verdict> port(EndpointFacts snapshot) {
     int wanted = snapshot.spec().port();
     return own(snapshot).ports().stream()
         .filter(port -> own(snapshot).hasOtherPortThan(wanted))
@@ -125,11 +125,11 @@ public final class EditPolicy {
                         .formatted(wanted, served(snapshot), port)));
   }
 
-  private static Optional<Verdict> nic(Snapshot snapshot, VirtualAddress vip) {
+  private static Optional<Verdict> nic(EndpointFacts snapshot, VirtualAddress vip) {
     if (snapshot.spec().routed() || !snapshot.planes().serving().contains(vip.address())) {
       return Optional.empty();
     }
-    Map<String, Seat> seats = seats(snapshot, vip.address());
+    Map<String, VrrpMember> seats = seats(snapshot, vip.address());
     List<NodeFacts> nodes =
         snapshot.nodeFacts().stream()
             .filter(node -> node.agent().isPresent() && seats.containsKey(node.name()))
@@ -140,7 +140,7 @@ public final class EditPolicy {
                 node ->
                     Stream.ofNullable(seats.get(node.name()))
                         .filter(seat -> leaves(node, vip, seat)))
-            .map(Seat::iface)
+            .map(VrrpMember::iface)
             .toList();
     // Without a name in the spec, the address also follows a change on one node. That is no edit.
     if (left.isEmpty() || (vip.iface() == null && left.size() < nodes.size())) {
@@ -158,7 +158,7 @@ public final class EditPolicy {
   }
 
   /** Whether the spec takes the address from an interface that could go on serving it. */
-  private static boolean leaves(NodeFacts node, VirtualAddress vip, Seat seat) {
+  private static boolean leaves(NodeFacts node, VirtualAddress vip, VrrpMember seat) {
     if (vip.iface() != null) {
       return !vip.iface().equals(seat.iface());
     }
@@ -169,19 +169,20 @@ public final class EditPolicy {
         && Placement.interfaceFor(node, vip).filter(n -> n.name().equals(seat.iface())).isEmpty();
   }
 
-  private static Map<String, Seat> seats(Snapshot snapshot, IpAddress address) {
+  private static Map<String, VrrpMember> seats(EndpointFacts snapshot, IpAddress address) {
     var instance = snapshot.allocation().instances().get(address);
     return instance == null ? Map.of() : instance.seats();
   }
 
-  private static Optional<Verdict> unlessGivenUp(Snapshot snapshot, String value, String cause) {
+  private static Optional<Verdict> unlessGivenUp(
+      EndpointFacts snapshot, String value, String cause) {
     Consent consent = Consent.of(snapshot, Labels.GIVE_UP);
     return consent.covers(value)
         ? Optional.empty()
         : Optional.of(held(snapshot, cause, consent.command(value)));
   }
 
-  private static Verdict held(Snapshot snapshot, String cause, String onPurpose) {
+  private static Verdict held(EndpointFacts snapshot, String cause, String onPurpose) {
     return new Verdict.Reject(
         EndpointReason.CHANGE_WOULD_INTERRUPT,
         ("%s: %s. The data plane keeps running unchanged. Revert the field. To change"
@@ -189,11 +190,11 @@ public final class EditPolicy {
             .formatted(EndpointPolicy.subject(snapshot), cause, onPurpose));
   }
 
-  private static RunningConfig own(Snapshot snapshot) {
+  private static RunningConfig own(EndpointFacts snapshot) {
     return snapshot.planes().own();
   }
 
-  private static String served(Snapshot snapshot) {
+  private static String served(EndpointFacts snapshot) {
     return IpAddress.join(", ", new TreeSet<>(snapshot.planes().serving()));
   }
 }

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
@@ -28,7 +28,7 @@ public final class EndpointPolicy {
    * Returns the strictest verdict of all checks. Among equally strict verdicts, the first one
    * counts.
    */
-  public static Verdict mayServe(Snapshot snapshot) {
+  public static Verdict mayServe(EndpointFacts snapshot) {
     List<Verdict> verdicts = new ArrayList<>();
     verdicts.addAll(SpecPolicy.verdicts(snapshot));
     verdicts.add(NodePolicy.nodesAreComplete(snapshot));
@@ -48,7 +48,7 @@ public final class EndpointPolicy {
     return Verdict.strictest(verdicts);
   }
 
-  static Verdict interfacesExist(Snapshot snapshot, VirtualAddress vip) {
+  static Verdict interfacesExist(EndpointFacts snapshot, VirtualAddress vip) {
     Set<String> seated = seated(snapshot, vip);
     List<NodeFacts> reporting =
         snapshot.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
@@ -69,7 +69,7 @@ public final class EndpointPolicy {
   }
 
   /** Nodes that were given the address, on the interface that the spec names now. */
-  private static Set<String> seated(Snapshot snapshot, VirtualAddress vip) {
+  private static Set<String> seated(EndpointFacts snapshot, VirtualAddress vip) {
     Allocation.Instance instance = snapshot.allocation().instances().get(vip.address());
     if (instance == null || !snapshot.served().contains(vip.address())) {
       return Set.of();
@@ -80,7 +80,7 @@ public final class EndpointPolicy {
         .collect(Collectors.toSet());
   }
 
-  private static Verdict noPlace(Snapshot snapshot, VirtualAddress vip, NodeFacts node) {
+  private static Verdict noPlace(EndpointFacts snapshot, VirtualAddress vip, NodeFacts node) {
     Optional<String> ipv6 = Ipv6Causes.noPlace(snapshot, vip, node);
     if (ipv6.isPresent()) {
       return new Reject(EndpointReason.NO_INTERFACE_FOR_ADDRESS, ipv6.get());
@@ -128,7 +128,7 @@ public final class EndpointPolicy {
   }
 
   /** Checked only before the address is served, because later the node may be away for a while. */
-  static Verdict preferredNodeIsSelected(Snapshot snapshot, VirtualAddress vip) {
+  static Verdict preferredNodeIsSelected(EndpointFacts snapshot, VirtualAddress vip) {
     String preferred = vip.preferredNode();
     return preferred == null
             || snapshot.served().contains(vip.address())
@@ -148,16 +148,16 @@ public final class EndpointPolicy {
     return String.join(", ", node.interfaces().map(NodeFacts.Nic::name).toList());
   }
 
-  static String subject(Snapshot snapshot) {
+  static String subject(EndpointFacts snapshot) {
     return "ControlPlaneEndpoint " + snapshot.name();
   }
 
-  static String field(Snapshot snapshot, VirtualAddress vip, String name) {
+  static String field(EndpointFacts snapshot, VirtualAddress vip, String name) {
     return "spec.virtualIPs[%d].%s".formatted(vip.index(), name);
   }
 
   /** Describes the address by its field and value. */
-  static String address(Snapshot snapshot, VirtualAddress vip) {
+  static String address(EndpointFacts snapshot, VirtualAddress vip) {
     return field(snapshot, vip, "address") + " " + vip.address();
   }
 }

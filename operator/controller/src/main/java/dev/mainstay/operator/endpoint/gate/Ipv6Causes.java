@@ -4,7 +4,7 @@ import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.address;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.field;
 import static dev.mainstay.operator.endpoint.gate.EndpointPolicy.subject;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
@@ -24,7 +24,7 @@ final class Ipv6Causes {
   private Ipv6Causes() {}
 
   /** The message; empty for IPv4, and for causes that both families have. */
-  static Optional<String> noPlace(Snapshot snapshot, VirtualAddress vip, NodeFacts node) {
+  static Optional<String> noPlace(EndpointFacts snapshot, VirtualAddress vip, NodeFacts node) {
     if (vip.address().family() == Family.IPV4) {
       return Optional.empty();
     }
@@ -37,7 +37,7 @@ final class Ipv6Causes {
                     .formatted(subject(snapshot), address(snapshot, vip), cause));
   }
 
-  private static String noSource(Snapshot snapshot, NodeFacts node, Nic nic) {
+  private static String noSource(EndpointFacts snapshot, NodeFacts node, Nic nic) {
     List<IpAddress> own =
         nic.ipv6().stream()
             .map(IpPrefix::address)
@@ -53,7 +53,8 @@ final class Ipv6Causes {
         .formatted(nic.name(), node.name(), has);
   }
 
-  private static Optional<String> noSubnet(Snapshot snapshot, VirtualAddress vip, NodeFacts node) {
+  private static Optional<String> noSubnet(
+      EndpointFacts snapshot, VirtualAddress vip, NodeFacts node) {
     if (node.interfaces().allMatch(nic -> nic.ipv6().isEmpty())) {
       return Optional.of(
           "node %s has %s. Give each node an address of that subnet, or remove the entry."

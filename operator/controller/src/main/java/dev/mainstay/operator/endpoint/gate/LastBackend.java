@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.status.EndpointReason;
@@ -18,7 +18,7 @@ public final class LastBackend {
   private LastBackend() {}
 
   /** Checks whether the API servers that are not in the plan may be removed. */
-  public static Verdict mayLeave(Snapshot snapshot, EndpointPlan plan) {
+  public static Verdict mayLeave(EndpointFacts snapshot, EndpointPlan plan) {
     List<String> staying = plan.backends().stream().map(Backend::name).toList();
     Set<String> leaving =
         new TreeSet<>(ServerList.stored(snapshot.name(), snapshot.configMaps()).names());

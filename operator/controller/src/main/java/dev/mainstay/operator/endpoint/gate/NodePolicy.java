@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
@@ -17,7 +17,7 @@ import java.util.TreeSet;
 final class NodePolicy {
   private NodePolicy() {}
 
-  static Verdict nodesAreComplete(Snapshot snapshot) {
+  static Verdict nodesAreComplete(EndpointFacts snapshot) {
     Set<String> missing = missing(snapshot);
     List<String> nowhere =
         snapshot.nodeFacts().stream().map(NodeFacts::name).filter(missing::contains).toList();
@@ -44,7 +44,7 @@ final class NodePolicy {
    * Nodes that may only seem to have left: the API server did not confirm that they are gone, or
    * they have a place in VRRP and their Node names no address.
    */
-  private static Set<String> missing(Snapshot snapshot) {
+  private static Set<String> missing(EndpointFacts snapshot) {
     Set<String> missing = new TreeSet<>(snapshot.shrink().unconfirmed());
     snapshot.nodeFacts().stream()
         .filter(node -> node.address() == null && snapshot.allocation().seats(node.name()))
@@ -52,10 +52,10 @@ final class NodePolicy {
     return missing;
   }
 
-  static Verdict nodesAreSelected(Snapshot snapshot) {
+  static Verdict nodesAreSelected(EndpointFacts snapshot) {
     return snapshot.nodeFacts().isEmpty()
         ? new Reject(
-            EndpointReason.NO_NODES,
+            EndpointReason.NO_NODES_SELECTED,
             "%s: spec.nodeSelector %s matches no node. Label the control-plane nodes, or correct the"
                     .formatted(
                         EndpointPolicy.subject(snapshot),
@@ -65,7 +65,7 @@ final class NodePolicy {
   }
 
   /** Such nodes take no part, so no agent would ever report. */
-  static Verdict someNodeHasIpv4IfNeeded(Snapshot snapshot) {
+  static Verdict someNodeHasIpv4IfNeeded(EndpointFacts snapshot) {
     List<Node> selected =
         snapshot.cluster().nodes().stream()
             .filter(n -> snapshot.nodes().containsKey(n.name()))
@@ -86,7 +86,7 @@ final class NodePolicy {
         : new Allow();
   }
 
-  static Verdict someAgentReports(Snapshot snapshot) {
+  static Verdict someAgentReports(EndpointFacts snapshot) {
     return snapshot.nodeFacts().stream().anyMatch(node -> node.agent().isPresent())
         ? new Allow()
         : new Hold(

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.gate;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
@@ -23,7 +23,7 @@ public final class PortPolicy {
   private PortPolicy() {}
 
   /** Load balancers that run keep their port. Otherwise the older resource gets it. */
-  static Verdict isOurs(Snapshot snapshot) {
+  static Verdict isOurs(EndpointFacts snapshot) {
     int port = snapshot.spec().port();
     if (!needsPort(snapshot) || snapshot.planes().own().ports().contains(port)) {
       return new Allow();
@@ -39,17 +39,17 @@ public final class PortPolicy {
                 .map(Map.Entry::getKey),
             snapshot.cluster().older().stream()
                 .filter(other -> other.spec().port() == port)
-                .map(Snapshot.Other::name))
+                .map(EndpointFacts.Other::name))
         .findFirst()
         .map(other -> taken(snapshot, other))
         .orElse(new Allow());
   }
 
-  private static boolean leftBy(Snapshot snapshot, IpAddress address, String deleted) {
+  private static boolean leftBy(EndpointFacts snapshot, IpAddress address, String deleted) {
     return snapshot.leftovers().owner(address).filter(deleted::equals).isPresent();
   }
 
-  private static Verdict taken(Snapshot snapshot, String other) {
+  private static Verdict taken(EndpointFacts snapshot, String other) {
     return new Reject(
         EndpointReason.PORT_TAKEN,
         ("%s: spec.port %d is already used by ControlPlaneEndpoint %s, and both would share it"
@@ -64,7 +64,7 @@ public final class PortPolicy {
                     : "add the address to %s.".formatted(other)));
   }
 
-  static Verdict isFree(Snapshot snapshot) {
+  static Verdict isFree(EndpointFacts snapshot) {
     Set<String> balanced =
         snapshot.planes().own().hasOtherPortThan(snapshot.spec().port())
             ? Set.of()
@@ -76,7 +76,7 @@ public final class PortPolicy {
           && !balanced.contains(node.name())
           && agent.get().listening().contains(snapshot.spec().port())) {
         return new Reject(
-            EndpointReason.PORT_IN_USE,
+            EndpointReason.PORT_IN_USE_ON_NODE,
             ("%s: spec.port %d is in use by another program on node %s. If that serves your API, %s."
                     + " Choose another port otherwise, for example %d.")
                 .formatted(
@@ -91,7 +91,7 @@ public final class PortPolicy {
   }
 
   /** The first port from 8443 on that no node listens on. */
-  private static int freePort(Snapshot snapshot) {
+  private static int freePort(EndpointFacts snapshot) {
     Set<Integer> used =
         snapshot.nodeFacts().stream()
             .flatMap(node -> node.agent().stream())
@@ -107,7 +107,7 @@ public final class PortPolicy {
    * Whether the load balancers' other ports are free on nodes where none of them runs yet. The
    * endpoint keeps its ports, so the other program has to change its port.
    */
-  public static Verdict slotIsFree(Snapshot snapshot) {
+  public static Verdict slotIsFree(EndpointFacts snapshot) {
     var slot = new PortSlot(snapshot.allocation().slot());
     Set<String> balanced = balancedNodes(snapshot);
     for (NodeFacts node : snapshot.nodeFacts()) {
@@ -116,7 +116,7 @@ public final class PortPolicy {
             && node.agent().isPresent()
             && node.agent().get().listening().contains(port)) {
           return new Reject(
-              EndpointReason.PORT_IN_USE,
+              EndpointReason.PORT_IN_USE_ON_NODE,
               "%s: port %d is in use by another program on node %s, but the load balancers need it. Stop"
                       .formatted(EndpointPolicy.subject(snapshot), port, node.name())
                   + " that program there, or let it use a port outside %d to %d."
@@ -130,12 +130,12 @@ public final class PortPolicy {
   /**
    * Whether the load balancers need the clients' port, which only one program on each node can use.
    */
-  private static boolean needsPort(Snapshot snapshot) {
+  private static boolean needsPort(EndpointFacts snapshot) {
     return snapshot.clientPort().redirectedPort().isEmpty();
   }
 
   /** Nodes on which a load balancer of this endpoint has its ports already. */
-  private static Set<String> balancedNodes(Snapshot snapshot) {
+  private static Set<String> balancedNodes(EndpointFacts snapshot) {
     return snapshot.pods().stream()
         .filter(pod -> Component.of(pod).filter(Component::balances).isPresent())
         .map(pod -> pod.getSpec().getNodeName())

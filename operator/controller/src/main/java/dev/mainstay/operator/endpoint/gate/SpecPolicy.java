@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.gate;
 
 import dev.mainstay.api.v1alpha1.VirtualIP;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -37,7 +37,7 @@ final class SpecPolicy {
 
   private SpecPolicy() {}
 
-  static List<Verdict> verdicts(Snapshot snapshot) {
+  static List<Verdict> verdicts(EndpointFacts snapshot) {
     List<Verdict> verdicts = new ArrayList<>();
     verdicts.addAll(textsAreInTheirGrammar(snapshot));
     verdicts.add(nodesAreFewEnough(snapshot));
@@ -48,7 +48,7 @@ final class SpecPolicy {
     return verdicts;
   }
 
-  private static List<Verdict> textsAreInTheirGrammar(Snapshot snapshot) {
+  private static List<Verdict> textsAreInTheirGrammar(EndpointFacts snapshot) {
     List<Verdict> verdicts = new ArrayList<>();
     List<VirtualIP> entries = snapshot.spec().virtualIPs();
     for (VirtualIP vip : entries) {
@@ -82,21 +82,21 @@ final class SpecPolicy {
   }
 
   private static Verdict matches(
-      Snapshot snapshot, String field, @Nullable String text, Pattern grammar) {
+      EndpointFacts snapshot, String field, @Nullable String text, Pattern grammar) {
     return text == null || grammar.matcher(text).matches()
         ? new Allow()
         : malformed(snapshot, field, text, "of the form " + grammar.pattern());
   }
 
   private static Verdict malformed(
-      Snapshot snapshot, String field, @Nullable String text, String wanted) {
+      EndpointFacts snapshot, String field, @Nullable String text, String wanted) {
     return new Reject(
         EndpointReason.MALFORMED_FIELD,
         "ControlPlaneEndpoint %s: %s %s is not %s. Correct it."
             .formatted(snapshot.name(), field, quoted(text), wanted));
   }
 
-  private static Verdict nodesAreFewEnough(Snapshot snapshot) {
+  private static Verdict nodesAreFewEnough(EndpointFacts snapshot) {
     return snapshot.nodeFacts().size() <= MAX_NODES
         ? new Allow()
         : new Reject(
@@ -114,7 +114,7 @@ final class SpecPolicy {
    * Rejects two nodes with the same address: keepalived could not tell them apart, and HAProxy
    * would count one API server twice.
    */
-  private static Verdict nodesDiffer(Snapshot snapshot) {
+  private static Verdict nodesDiffer(EndpointFacts snapshot) {
     Map<IpAddress, String> nodeByAddress = new TreeMap<>();
     for (NodeFacts node : snapshot.nodeFacts()) {
       IpAddress address = node.address();
@@ -130,7 +130,7 @@ final class SpecPolicy {
     return new Allow();
   }
 
-  private static Verdict addressIsAHosts(Snapshot snapshot, VirtualAddress vip) {
+  private static Verdict addressIsAHosts(EndpointFacts snapshot, VirtualAddress vip) {
     return snapshot.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
         .flatMap(nic -> nic.addresses().stream())
@@ -139,7 +139,7 @@ final class SpecPolicy {
         .<Verdict>map(
             cidr ->
                 new Reject(
-                    EndpointReason.ADDRESS_NOT_A_HOSTS,
+                    EndpointReason.ADDRESS_NOT_USABLE,
                     "ControlPlaneEndpoint %s: %s is the %s of the"
                             .formatted(
                                 snapshot.name(),

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.FormerOwners;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.protocol.config.ConfigHash;
@@ -29,7 +29,7 @@ public final class KeepalivedProvider implements Provider {
   }
 
   @Override
-  public Map<String, String> texts(Snapshot snapshot, EndpointPlan plan) {
+  public Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan) {
     Map<String, String> running = snapshot.running();
     boolean confirmed =
         snapshot.nodeConfigs().entrySet().stream()
@@ -50,7 +50,7 @@ public final class KeepalivedProvider implements Provider {
   /** Until the kube-vips of a resource that had the other provider are gone, they have them. */
   @Override
   public Map<Component, Set<String>> holding(
-      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts) {
+      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts) {
     Map<Component, Set<String>> predecessor = Predecessor.of(snapshot);
     return predecessor.isEmpty() ? Map.of(Component.VIP, texts.keySet()) : predecessor;
   }

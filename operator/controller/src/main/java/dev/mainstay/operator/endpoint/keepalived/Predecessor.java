@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.keepalived;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.plan.Component;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -23,7 +23,7 @@ final class Predecessor {
    * not count once its DaemonSet is gone. If only the kubelet is dead, the agent says whether the
    * pod still has an address.
    */
-  static Map<Component, Set<String>> of(Snapshot snapshot) {
+  static Map<Component, Set<String>> of(EndpointFacts snapshot) {
     Map<Component, Set<String>> found = new TreeMap<>();
     snapshot.daemonSets().keySet().stream()
         .filter(Component::further)
@@ -42,7 +42,7 @@ final class Predecessor {
     return found;
   }
 
-  private static boolean mayServe(Snapshot snapshot, Pod pod) {
+  private static boolean mayServe(EndpointFacts snapshot, Pod pod) {
     String node = String.valueOf(pod.getSpec().getNodeName());
     NodeReport report = snapshot.reports().get(node);
     boolean present = report != null && report.vrrp().stream().anyMatch(NodeReport.Vrrp::present);

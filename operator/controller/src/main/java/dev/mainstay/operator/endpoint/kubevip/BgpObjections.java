@@ -6,8 +6,8 @@ import static dev.mainstay.operator.endpoint.kubevip.Objections.subject;
 
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.api.v1alpha1.KubeVip.Peer;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.facts.Snapshot.Other;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.Other;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.status.Verdict.Allow;
@@ -23,7 +23,7 @@ final class BgpObjections {
   private BgpObjections() {}
 
   /** {@code image}: of kube-vip. */
-  static Verdict of(Snapshot snapshot, String image, Bgp bgp) {
+  static Verdict of(EndpointFacts snapshot, String image, Bgp bgp) {
     return Verdict.strictest(
         List.of(
             Objections.always(snapshot, image),
@@ -32,7 +32,7 @@ final class BgpObjections {
   }
 
   /** A router accepts only one session from each node. */
-  private static Verdict peersAreOurs(Snapshot snapshot, Bgp bgp) {
+  private static Verdict peersAreOurs(EndpointFacts snapshot, Bgp bgp) {
     Set<String> peers = bgp.peers().stream().map(Peer::address).collect(Collectors.toSet());
     for (Other other : snapshot.cluster().older()) {
       Bgp theirs = other.spec().kubeVip().bgp();
@@ -52,7 +52,7 @@ final class BgpObjections {
     return new Allow();
   }
 
-  private static Verdict addressesAreOutside(Snapshot snapshot) {
+  private static Verdict addressesAreOutside(EndpointFacts snapshot) {
     for (VirtualAddress vip : snapshot.virtualIps()) {
       if (vip.iface() != null) {
         return refused(

@@ -5,7 +5,7 @@ import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
 import dev.mainstay.api.v1alpha1.KubeVip.Bgp;
 import dev.mainstay.api.v1alpha1.KubeVip.Peer;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.Verdict;
@@ -39,12 +39,12 @@ public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
   private static final int LIFETIME_SECONDS = 60;
 
   @Override
-  public Verdict mayServe(Snapshot snapshot) {
+  public Verdict mayServe(EndpointFacts snapshot) {
     return BgpObjections.of(snapshot, image, bgp);
   }
 
   @Override
-  public Map<String, String> texts(Snapshot snapshot, EndpointPlan plan) {
+  public Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan) {
     return NodeTexts.of(
         plan,
         snapshot.generation(),
@@ -68,7 +68,7 @@ public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
 
   @Override
   public Map<Component, Set<String>> holding(
-      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts) {
+      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts) {
     return Group.nodes(plan, texts);
   }
 

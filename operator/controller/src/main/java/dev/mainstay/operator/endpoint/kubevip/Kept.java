@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -22,7 +22,7 @@ final class Kept {
    * By node, the addresses that it keeps until a kube-vip has them. It keeps none whose network it
    * lacks: nobody could reach it there, and the change would never end.
    */
-  static Map<String, Set<IpAddress>> of(Snapshot snapshot, Connectivity links) {
+  static Map<String, Set<IpAddress>> of(EndpointFacts snapshot, Connectivity links) {
     Map<String, Set<IpAddress>> kept = new TreeMap<>();
     Map<String, NodeConfig> configs = new TreeMap<>();
     snapshot.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
@@ -47,7 +47,7 @@ final class Kept {
    * an address go only when kube-vip has shown with another one that it starts.
    */
   private static boolean isOver(
-      Snapshot snapshot, Connectivity links, String node, IpAddress address) {
+      EndpointFacts snapshot, Connectivity links, String node, IpAddress address) {
     return links.isOffline(node, address)
         ? snapshot.addresses().stream().anyMatch(any -> kubeVipHas(snapshot, any))
         : kubeVipHas(snapshot, address);
@@ -67,8 +67,8 @@ final class Kept {
    * Before kube-vip runs, an old report may still name the keepalived that has just ended. The
    * answer on the address does not count, because none arrives while its network is dead.
    */
-  private static boolean kubeVipHas(Snapshot snapshot, IpAddress address) {
-    HolderSight sight = snapshot.holders().own();
+  private static boolean kubeVipHas(EndpointFacts snapshot, IpAddress address) {
+    HolderObservation sight = snapshot.holders().own();
     Set<String> kernels = sight.kernels().getOrDefault(address, Set.of());
     return snapshot.runsFurther()
         && kernels.size() == 1

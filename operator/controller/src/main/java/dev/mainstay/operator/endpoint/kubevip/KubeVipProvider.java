@@ -4,7 +4,7 @@ import static dev.mainstay.operator.vrrp.dataplane.Operand.env;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.KubeVip.Lease;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.endpoint.rollout.LeaseFaults;
@@ -17,7 +17,7 @@ import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import java.util.Collections;
 import java.util.List;
@@ -38,12 +38,12 @@ import java.util.stream.Stream;
 public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
-  public Verdict mayServe(Snapshot snapshot) {
+  public Verdict mayServe(EndpointFacts snapshot) {
     return Objections.of(snapshot, image);
   }
 
   @Override
-  public Map<String, String> texts(Snapshot snapshot, EndpointPlan plan) {
+  public Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan) {
     return NodeTexts.of(
         plan,
         snapshot.generation(),
@@ -66,7 +66,7 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
    */
   @Override
   public Map<Component, Set<String>> holding(
-      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts) {
+      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts) {
     Connectivity links = Connectivity.of(snapshot, plan);
     Map<Component, Set<String>> holding = new TreeMap<>();
     for (Group group : Group.of(plan, texts)) {
@@ -91,8 +91,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
   }
 
   @Override
-  public Optional<Step> repair(
-      Snapshot snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+  public Optional<RolloutStep> repair(
+      EndpointFacts snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     return new LeaseRepair(snapshot, plan, state, faults).next(lease);
   }
 
@@ -101,7 +101,7 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
    * writes the name of the chosen node into the Lease before.
    */
   @Override
-  public Optional<Step> release(String endpoint, RolloutState s, SwitchoverRun run) {
+  public Optional<RolloutStep> release(String endpoint, RolloutState s, SwitchoverRun run) {
     if (!s.runs(run.to(), s.nodeConfigs().getOrDefault(run.to(), ""))) {
       return Optional.empty(); // it does not answer for the addresses yet
     }

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import dev.mainstay.api.v1alpha1.KubeVip.Lease;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.endpoint.rollout.LeaseFaults;
@@ -11,7 +11,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -31,7 +31,7 @@ final class LeaseRepair {
   /** A report may be two seconds older than the Lease, and more on a busy node. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private final Snapshot snapshot;
+  private final EndpointFacts snapshot;
   private final RolloutState state;
   private final LeaseFaults faults;
   private final Collection<Group> groups;
@@ -52,7 +52,7 @@ final class LeaseRepair {
     }
   }
 
-  LeaseRepair(Snapshot snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+  LeaseRepair(EndpointFacts snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     this.snapshot = snapshot;
     this.state = state;
     this.faults = faults;
@@ -60,14 +60,14 @@ final class LeaseRepair {
     this.links = Connectivity.of(snapshot, plan);
   }
 
-  Optional<Step> next(Lease lease) {
+  Optional<RolloutStep> next(Lease lease) {
     List<Member> members = members();
     List<Member> failed =
         members.stream()
             .filter(member -> hasLease(member) && (member.isIn("FAULT") || !member.hasAnAddress()))
             .toList();
     faults.stranded().retain(failed.stream().map(Member::key).toList());
-    List<Step> steps = new ArrayList<>();
+    List<RolloutStep> steps = new ArrayList<>();
     for (Member holder : failed) {
       // FAULT with the address can only be the link. Without it, kube-vip may just have started.
       if (faults.stranded().time(holder.key(), true).compareTo(PATIENCE) >= 0
@@ -105,7 +105,7 @@ final class LeaseRepair {
   }
 
   /** Without a successor, a new kube-vip helps only if the link works. */
-  private Optional<Step> relieved(Member holder, List<Member> members, Lease lease) {
+  private Optional<RolloutStep> relieved(Member holder, List<Member> members, Lease lease) {
     int network = holder.group().network();
     Pod pod = holder.pod();
     return members.stream()
@@ -114,7 +114,7 @@ final class LeaseRepair {
         .map(other -> other.pod().node())
         .filter(node -> snapshot.ready(node) && reachesTheApi(node))
         .min(Comparator.comparing(snapshot.drain()::releases).thenComparing(snapshot::cordoned))
-        .<Step>map(
+        .<RolloutStep>map(
             successor ->
                 new PassLeases(
                     Map.of(Names.lease(snapshot.name(), network), Map.of(pod.node(), pod.name())),
@@ -134,7 +134,7 @@ final class LeaseRepair {
    * kube-vip ends at once while its link is down, and the kubelet waits up to five minutes before
    * it starts it again. So the pod is replaced once, when the link is back.
    */
-  private Optional<Step> restarted(List<Member> members) {
+  private Optional<RolloutStep> restarted(List<Member> members) {
     faults.offline().retainAll(state.pods().stream().map(Pod::name).toList());
     for (Member member : members) {
       Pod pod = member.pod();
@@ -147,7 +147,7 @@ final class LeaseRepair {
     return Optional.empty();
   }
 
-  private static Step replaced(Pod pod) {
-    return new Step.ReplacePod(pod.component(), pod.node(), pod.name());
+  private static RolloutStep replaced(Pod pod) {
+    return new RolloutStep.ReplacePod(pod.component(), pod.node(), pod.name());
   }
 }

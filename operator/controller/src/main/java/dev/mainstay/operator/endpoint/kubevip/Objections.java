@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.status.EndpointReason;
@@ -17,12 +17,12 @@ final class Objections {
   private Objections() {}
 
   /** With a Lease for each network. {@code image}: of kube-vip. */
-  static Verdict of(Snapshot snapshot, String image) {
+  static Verdict of(EndpointFacts snapshot, String image) {
     return Verdict.strictest(List.of(always(snapshot, image), leased(snapshot)));
   }
 
   /** In every mode. */
-  static Verdict always(Snapshot snapshot, String image) {
+  static Verdict always(EndpointFacts snapshot, String image) {
     String subject = subject(snapshot);
     Optional<String> defect = Versions.defect(image);
     if (defect.isPresent()) {
@@ -53,7 +53,7 @@ final class Objections {
    * kube-vip 1.2.1 cannot skip duplicate address detection (pkg/cluster/service.go). If that finds
    * another holder, it adds the address again without the check (pkg/arp/arp.go).
    */
-  private static Verdict noIpv6(Snapshot snapshot, VirtualAddress vip) {
+  private static Verdict noIpv6(EndpointFacts snapshot, VirtualAddress vip) {
     String cause =
         snapshot.spec().routed()
             ? "Mainstay's BGP sessions carry only IPv4 routes"
@@ -64,7 +64,7 @@ final class Objections {
             .formatted(subject(snapshot), field(snapshot, vip), vip.address(), cause));
   }
 
-  private static Verdict leased(Snapshot snapshot) {
+  private static Verdict leased(EndpointFacts snapshot) {
     String subject = subject(snapshot);
     if (Networks.of(snapshot.plan(), snapshot.nodeConfigs().values()).values().stream()
         .anyMatch(network -> network >= PortSlot.NETWORKS)) {
@@ -87,15 +87,15 @@ final class Objections {
     return new Allow();
   }
 
-  static String subject(Snapshot snapshot) {
+  static String subject(EndpointFacts snapshot) {
     return "ControlPlaneEndpoint " + snapshot.name() + ": ";
   }
 
-  static String field(Snapshot snapshot, VirtualAddress vip) {
+  static String field(EndpointFacts snapshot, VirtualAddress vip) {
     return "spec.virtualIPs[%d]".formatted(vip.index());
   }
 
   static Verdict refused(String message) {
-    return new Reject(EndpointReason.NOT_SUPPORTED, message);
+    return new Reject(EndpointReason.NOT_SUPPORTED_BY_PROVIDER, message);
   }
 }

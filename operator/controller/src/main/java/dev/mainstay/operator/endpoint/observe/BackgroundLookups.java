@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.observe;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ComponentHealth;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -37,7 +37,7 @@ public final class BackgroundLookups {
   private final Consumer<String> onChange;
   private final CertificateWatch certificates;
   private final Supplier<ComponentHealth> components;
-  private final Supplier<Optional<Line>> tokens;
+  private final Supplier<Optional<ConditionResult>> tokens;
   private final AddressProbe addresses = new AddressProbe();
   private final Map<String, Asked> byEndpoint = new HashMap<>();
 
@@ -53,7 +53,7 @@ public final class BackgroundLookups {
       LongSupplier nanos,
       CertificateWatch certificates,
       Supplier<ComponentHealth> components,
-      Supplier<Optional<Line>> tokens,
+      Supplier<Optional<ConditionResult>> tokens,
       Consumer<String> onChange) {
     this.certificates = certificates;
     this.components = components;
@@ -108,7 +108,7 @@ public final class BackgroundLookups {
       Map<Integer, String> listening,
       CertificateDates dates,
       ComponentHealth components,
-      Optional<Line> tokens) {
+      Optional<ConditionResult> tokens) {
     public static final Findings NONE =
         new Findings(
             Map.of(),
@@ -128,7 +128,8 @@ public final class BackgroundLookups {
       listening = Map.copyOf(listening);
     }
 
-    Findings with(CertificateDates newer, ComponentHealth health, Optional<Line> accepted) {
+    Findings with(
+        CertificateDates newer, ComponentHealth health, Optional<ConditionResult> accepted) {
       return new Findings(
           certificates, expiries, resolved, uses, listening, newer, health, accepted);
     }

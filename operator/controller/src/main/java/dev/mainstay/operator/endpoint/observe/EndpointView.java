@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record EndpointView(
     Map<IpAddress, AddressView> addresses,
-    Map<String, NodeSight> nodes,
+    Map<String, NodeObservation> nodes,
     List<Transition> transitions,
     Map<IpAddress, PortCheck> clientPorts,
     Map<String, String> refusedCertificates) {
@@ -46,7 +46,7 @@ public record EndpointView(
   /** A view in which the clients' port is not probed. */
   public EndpointView(
       Map<IpAddress, AddressView> addresses,
-      Map<String, NodeSight> nodes,
+      Map<String, NodeObservation> nodes,
       List<Transition> transitions) {
     this(addresses, nodes, transitions, Map.of(), Map.of());
   }
@@ -73,8 +73,8 @@ public record EndpointView(
   }
 
   /** The holder of each virtual IP according to all sources that this replica can ask. */
-  public HolderSight holders(Instant now) {
-    return HolderSight.of(this, now);
+  public HolderObservation holders(Instant now) {
+    return HolderObservation.of(this, now);
   }
 
   public PartialFailures partialFailures(Instant now) {

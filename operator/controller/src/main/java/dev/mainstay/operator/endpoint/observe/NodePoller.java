@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.observe;
 
-import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
+import dev.mainstay.operator.endpoint.observe.NodeObservation.Heartbeat;
 import dev.mainstay.operator.kube.LoopGuard;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -23,7 +23,7 @@ final class NodePoller implements AutoCloseable {
   private final LoopGuard round;
   private Heartbeat agent = Heartbeat.NONE;
   private SteadyInterfaces interfaces = SteadyInterfaces.NONE;
-  private volatile NodeSight sight;
+  private volatile NodeObservation sight;
   private volatile boolean closed;
 
   NodePoller(
@@ -41,12 +41,12 @@ final class NodePoller implements AutoCloseable {
     this.cluster = cluster;
     this.onChange = onChange;
     this.round = new LoopGuard("status of node " + node);
-    this.sight = new NodeSight(node, null, null, 0);
+    this.sight = new NodeObservation(node, null, null, 0);
     // A virtual thread would need twice the CPU, because other threads wake it.
     Thread.ofPlatform().daemon().name("node-poller").start(this::poll);
   }
 
-  NodeSight sight() {
+  NodeObservation sight() {
     return sight;
   }
 
@@ -57,7 +57,7 @@ final class NodePoller implements AutoCloseable {
 
   private void poll() {
     while (!closed) {
-      NodeSight before = sight;
+      NodeObservation before = sight;
       if (!round.run(() -> sight = asked(before))) {
         sight = before.failed();
       }
@@ -68,7 +68,7 @@ final class NodePoller implements AutoCloseable {
     }
   }
 
-  private NodeSight asked(NodeSight before) {
+  private NodeObservation asked(NodeObservation before) {
     Optional<NodeReport.Answer> answer = fetcher.report(address, port);
     if (answer.isEmpty()) {
       return before.failed();

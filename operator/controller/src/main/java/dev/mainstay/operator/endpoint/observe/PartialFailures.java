@@ -33,9 +33,9 @@ public record PartialFailures(Map<String, String> evidence) {
     evidence = Map.copyOf(evidence);
   }
 
-  public static PartialFailures of(Collection<NodeSight> nodes, Instant now) {
+  public static PartialFailures of(Collection<NodeObservation> nodes, Instant now) {
     Map<String, String> found = new TreeMap<>();
-    for (NodeSight node : nodes) {
+    for (NodeObservation node : nodes) {
       node.fresh(now)
           .flatMap(
               report -> first(report.partialFailures().stream().filter(PartialFailure::demoted)))
@@ -48,7 +48,7 @@ public record PartialFailures(Map<String, String> evidence) {
 
   /** One witness is never enough, because it may be the broken one. */
   private static Optional<String> witnessed(
-      NodeSight node, Collection<NodeSight> all, Instant now) {
+      NodeObservation node, Collection<NodeObservation> all, Instant now) {
     List<String> views =
         all.stream()
             .filter(other -> !other.node().equals(node.node()))
@@ -74,7 +74,8 @@ public record PartialFailures(Map<String, String> evidence) {
    * A replica that has started during the fault has no report of the node. The address is that
    * node's if all others are known not to have it.
    */
-  private static boolean owns(NodeSight node, IpAddress source, Collection<NodeSight> all) {
+  private static boolean owns(
+      NodeObservation node, IpAddress source, Collection<NodeObservation> all) {
     return node.report() != null
         ? has(node, source)
         : all.stream()
@@ -82,7 +83,7 @@ public record PartialFailures(Map<String, String> evidence) {
             .allMatch(other -> other.report() != null && !has(other, source));
   }
 
-  private static boolean has(NodeSight node, IpAddress source) {
+  private static boolean has(NodeObservation node, IpAddress source) {
     NodeReport last = node.report();
     return last != null
         && last.interfaces().stream()

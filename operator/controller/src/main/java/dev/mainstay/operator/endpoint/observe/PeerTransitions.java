@@ -80,7 +80,9 @@ public final class PeerTransitions {
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
   public record Observations(
-      String observer, Map<String, List<Transition>> endpoints, Map<String, HolderSight> holders) {
+      String observer,
+      Map<String, List<Transition>> endpoints,
+      Map<String, HolderObservation> holders) {
     public Observations {
       requireNonNull(observer, "observer");
 
@@ -171,14 +173,15 @@ public final class PeerTransitions {
    * By peer's node, the holders of one resource's virtual IPs. Includes only peers that answered
    * recently.
    */
-  public Map<String, HolderSight> holders(String endpoint, Instant now) {
-    Map<String, HolderSight> seen = new TreeMap<>();
+  public Map<String, HolderObservation> holders(String endpoint, Instant now) {
+    Map<String, HolderObservation> seen = new TreeMap<>();
     byPeer.forEach(
         (address, heard) -> {
           boolean answers = questions.containsKey(address) && !silent.contains(address);
           if (answers && Duration.between(heard.at(), now).abs().compareTo(FRESH) <= 0) {
             Observations said = heard.seen();
-            seen.put(said.observer(), said.holders().getOrDefault(endpoint, HolderSight.NOTHING));
+            seen.put(
+                said.observer(), said.holders().getOrDefault(endpoint, HolderObservation.NOTHING));
           }
         });
     return seen;

@@ -1,9 +1,9 @@
 package dev.mainstay.operator.endpoint.observe;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.TokenAnswer;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,9 +23,9 @@ public final class TokenWatch {
   private final Function<IpAddress, Optional<TokenAnswer>> source;
   private final LongSupplier nanos;
   private @Nullable Round last;
-  private volatile Optional<Line> line = Optional.empty();
+  private volatile Optional<ConditionResult> line = Optional.empty();
 
-  private record Round(long at, Truth result, Map<String, TokenAnswer> answers) {}
+  private record Round(long at, ConditionStatus result, Map<String, TokenAnswer> answers) {}
 
   /** {@code source}: asks one API server, with a time limit. */
   public TokenWatch(Function<IpAddress, Optional<TokenAnswer>> source, LongSupplier nanos) {
@@ -34,7 +34,7 @@ public final class TokenWatch {
   }
 
   /** The condition TokensAccepted; empty before the first result. */
-  public Optional<Line> line() {
+  public Optional<ConditionResult> line() {
     return line;
   }
 
@@ -49,23 +49,24 @@ public final class TokenWatch {
       return false;
     }
     Round before = last;
-    boolean doubted = before != null && before.result() != Truth.TRUE;
+    boolean doubted = before != null && before.result() != ConditionStatus.TRUE;
     if (before != null
         && nanos.getAsLong() - before.at() < (doubted ? IN_DOUBT : AT_REST).toNanos()) {
       return false;
     }
     Map<String, TokenAnswer> answers = new HashMap<>();
     // A server that is down has not been repaired yet, so its last answer keeps the warning up.
-    if (before != null && line.filter(shown -> shown.truth() == Truth.FALSE).isPresent()) {
+    if (before != null
+        && line.filter(shown -> shown.truth() == ConditionStatus.FALSE).isPresent()) {
       answers.putAll(before.answers());
       answers.keySet().retainAll(servers.keySet());
     }
     servers.forEach(
         (node, address) -> source.apply(address).ifPresent(answer -> answers.put(node, answer)));
-    Line found = TokenAnswer.compare(answers, servers.size());
+    ConditionResult found = TokenAnswer.compare(answers, servers.size());
     last = new Round(nanos.getAsLong(), found.truth(), answers);
     // A fault takes two rounds, because a server that starts may refuse a token for a moment.
-    if ((found.truth() != Truth.TRUE && !doubted) || line.equals(Optional.of(found))) {
+    if ((found.truth() != ConditionStatus.TRUE && !doubted) || line.equals(Optional.of(found))) {
       return false;
     }
     line = Optional.of(found);

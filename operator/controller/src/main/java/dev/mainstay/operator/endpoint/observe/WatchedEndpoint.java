@@ -146,7 +146,7 @@ final class WatchedEndpoint {
     return pollers.values().stream()
         .map(NodePoller::sight)
         .filter(sight -> sight.mayHold(address.family()))
-        .map(NodeSight::node)
+        .map(NodeObservation::node)
         .collect(Collectors.toSet());
   }
 
@@ -177,7 +177,7 @@ final class WatchedEndpoint {
     probers.forEach((key, p) -> addresses.put(key.address(), p.view()));
     Map<IpAddress, PortCheck> ports = new HashMap<>();
     portProbers.forEach((key, p) -> p.check(self).ifPresent(c -> ports.put(key.address(), c)));
-    Map<String, NodeSight> nodes = new HashMap<>();
+    Map<String, NodeObservation> nodes = new HashMap<>();
     pollers.values().forEach(p -> nodes.put(p.sight().node(), p.sight()));
     synchronized (transitions) {
       return new EndpointView(

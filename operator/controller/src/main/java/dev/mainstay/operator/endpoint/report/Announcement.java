@@ -1,11 +1,11 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +20,9 @@ final class Announcement {
   private Announcement() {}
 
   /** The condition Available: one node is enough. */
-  static Line available(Snapshot snapshot) {
+  static ConditionResult available(EndpointFacts snapshot) {
     if (snapshot.reports().isEmpty()) {
-      return Line.unknown(Line.NO_REPORTS);
+      return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     List<IpAddress> silent =
         snapshot.announcing().entrySet().stream()
@@ -30,22 +30,22 @@ final class Announcement {
             .map(Map.Entry::getKey)
             .toList();
     return silent.isEmpty()
-        ? new Line(
-            Truth.TRUE,
+        ? new ConditionResult(
+            ConditionStatus.TRUE,
             EndpointReason.ANSWERING,
             "A node with a BGP session announces each virtual IP; the routers are not checked.")
-        : new Line(
-            Truth.FALSE,
+        : new ConditionResult(
+            ConditionStatus.FALSE,
             EndpointReason.NO_HOLDER,
             "No node announces virtual IP %s%s"
                 .formatted(IpAddress.join(", ", silent), because(reasons(snapshot))));
   }
 
   /** The condition HolderUnique. With BGP, every node that works should announce all addresses. */
-  static Line everywhere(Snapshot snapshot) {
+  static ConditionResult everywhere(EndpointFacts snapshot) {
     Map<String, NodeReport> reports = snapshot.reports();
     if (reports.isEmpty()) {
-      return Line.unknown(Line.NO_REPORTS);
+      return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     List<String> reasons = reasons(snapshot);
     List<String> serving =
@@ -58,20 +58,20 @@ final class Announcement {
             .toList();
     String which = serving.size() < reports.size() ? "reports and is not drained" : "reports";
     return reasons.isEmpty()
-        ? new Line(
-            Truth.TRUE,
-            EndpointReason.ANNOUNCED,
+        ? new ConditionResult(
+            ConditionStatus.TRUE,
+            EndpointReason.ANNOUNCED_EVERYWHERE,
             ("Every node that %s (%s) announces each virtual IP. Outages are not measured,"
                     + " because each replica of the operator has the address on its own node.")
                 .formatted(which, String.join(", ", serving)))
-        : new Line(
-            Truth.FALSE,
-            EndpointReason.NOT_ANNOUNCED,
+        : new ConditionResult(
+            ConditionStatus.FALSE,
+            EndpointReason.NOT_ANNOUNCED_EVERYWHERE,
             "Not every node announces the virtual IPs" + because(reasons));
   }
 
   /** Why nodes do not announce an address; one reason for each of them. */
-  private static List<String> reasons(Snapshot snapshot) {
+  private static List<String> reasons(EndpointFacts snapshot) {
     Set<IpAddress> addresses = Set.copyOf(snapshot.addresses());
     List<String> reasons = new ArrayList<>();
     new TreeMap<>(snapshot.reports())

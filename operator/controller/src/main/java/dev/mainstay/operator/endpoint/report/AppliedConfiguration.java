@@ -3,9 +3,9 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +21,9 @@ final class AppliedConfiguration {
   private AppliedConfiguration() {}
 
   /** {@code nodes}: names of all selected nodes, silent ones included. */
-  static Line of(Rendering wanted, Set<String> nodes, Map<String, NodeReport> reports) {
+  static ConditionResult of(Rendering wanted, Set<String> nodes, Map<String, NodeReport> reports) {
     if (reports.isEmpty()) {
-      return Line.unknown(Line.NO_REPORTS);
+      return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     List<String> differing = new ArrayList<>();
     new TreeMap<>(reports)
@@ -35,15 +35,15 @@ final class AppliedConfiguration {
               }
             });
     if (!differing.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.OUTDATED,
           "The configuration is out of date on %s.".formatted(String.join("; ", differing)));
     }
     List<String> unredirected = unredirected(reports);
     if (!unredirected.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.PORT_NOT_REDIRECTED,
           ("The client port of the virtual IPs is not redirected to the load balancers"
                   + " of %s. If such a node has a virtual IP, only its own API server answers"
@@ -52,8 +52,8 @@ final class AppliedConfiguration {
     }
     Set<String> silent = new TreeSet<>(nodes);
     silent.removeAll(reports.keySet());
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EndpointReason.ROLLED_OUT,
         silent.isEmpty()
             ? "Every node has the newest configuration."

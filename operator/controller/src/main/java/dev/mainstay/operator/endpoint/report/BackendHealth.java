@@ -2,17 +2,17 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.ServedCertificate;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.ExcludedNodes;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -33,24 +33,24 @@ final class BackendHealth {
 
   private BackendHealth() {}
 
-  static boolean anyForbids(Snapshot snapshot) {
+  static boolean anyForbids(EndpointFacts snapshot) {
     return !answering(FORBIDDEN, loadBalancers(snapshot.reports().values())).isEmpty();
   }
 
   /** {@code forbidden}: for how long {@link #anyForbids} has been true. */
-  static Line of(Snapshot snapshot, EndpointPlan plan, Duration forbidden) {
+  static ConditionResult of(EndpointFacts snapshot, EndpointPlan plan, Duration forbidden) {
     Map<String, NodeReport> reports = snapshot.reports();
     if (reports.isEmpty()) {
-      return Line.unknown(Line.NO_REPORTS);
+      return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     if (loadBalancers(reports.values()).noneMatch(LoadBalancer::healthy)) {
-      return Line.unknown("No HAProxy answers, so the API servers are not checked.");
+      return ConditionResult.unknown("No HAProxy answers, so the API servers are not checked.");
     }
     List<String> excluded =
         reports.values().stream().flatMap(r -> r.excluded().stream()).distinct().sorted().toList();
     if (!excluded.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.OTHER_CLUSTER,
           ("The etcd member of %s belongs to another cluster than the majority, so the load"
                   + " balancers do not use that node's API server, and the node holds no virtual IP."
@@ -64,8 +64,8 @@ final class BackendHealth {
     if (!refused.isEmpty() && up > 0) {
       Set<String> others = new HashSet<>(snapshot.backendsDown());
       others.removeAll(refused.keySet());
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.CERTIFICATE_REFUSED,
           refused.entrySet().stream()
                   .map(flaw -> ServedCertificate.message(flaw.getKey(), flaw.getValue()))
@@ -92,23 +92,23 @@ final class BackendHealth {
         answering(UNAUTHORIZED, loadBalancers(reports.values()).filter(lb -> lb.backendsUp() == 0));
     if (!refusing.isEmpty()) {
       return anonymousAccessOff(
-          Truth.FALSE,
+          ConditionStatus.FALSE,
           refusing,
           path,
           layout,
           "These load balancers send no token yet. Let the rollout replace them");
     }
     if (eachAnswersSomewhere(reports.values(), snapshot.backendsDown())) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.SOME_DO_NOT_ANSWER,
           ("No node reaches more than %d of %d API servers, although each of them passes the"
                   + " health check of some node. If this persists for a minute, check the"
                   + " firewalls and the network between the control-plane nodes: docs/ports.md.")
               .formatted(up, snapshot.backends()));
     }
-    return new Line(
-        Truth.FALSE,
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         up == 0 ? EndpointReason.NONE_ANSWERS : EndpointReason.SOME_DO_NOT_ANSWER,
         "%d of %d API servers answer the health check GET %s%s."
             .formatted(
@@ -116,7 +116,7 @@ final class BackendHealth {
   }
 
   /** A new leader of the operator has not seen when the refusals began. */
-  private static boolean isReportedAsForbidden(Snapshot snapshot) {
+  private static boolean isReportedAsForbidden(EndpointFacts snapshot) {
     ControlPlaneEndpointStatus status = snapshot.status();
     return status != null
         && status.conditions() != null
@@ -136,14 +136,16 @@ final class BackendHealth {
         && down.stream().allMatch(server -> views.stream().anyMatch(v -> !v.contains(server)));
   }
 
-  private static Line allAnswer(Collection<NodeReport> reports, String path, Layout layout) {
+  private static ConditionResult allAnswer(
+      Collection<NodeReport> reports, String path, Layout layout) {
     List<String> unknown =
         reports.stream().flatMap(BackendHealth::readinessUnknown).distinct().sorted().toList();
     if (unknown.isEmpty()) {
-      return new Line(Truth.TRUE, EndpointReason.ALL_ANSWER, "Every API server answers.");
+      return new ConditionResult(
+          ConditionStatus.TRUE, EndpointReason.ALL_ANSWER, "Every API server answers.");
     }
     return anonymousAccessOff(
-        Truth.UNKNOWN,
+        ConditionStatus.UNKNOWN,
         unknown,
         path,
         layout,
@@ -164,15 +166,15 @@ final class BackendHealth {
                     .allMatch(lb -> lb.checkCodes().getOrDefault(server, 0) == UNAUTHORIZED));
   }
 
-  private static Line anonymousAccessOff(
-      Truth truth, List<String> servers, String path, Layout layout, String remedy) {
+  private static ConditionResult anonymousAccessOff(
+      ConditionStatus truth, List<String> servers, String path, Layout layout, String remedy) {
     // Older versions of k3s do not start with an AuthenticationConfiguration that sets this.
     String withoutToken =
         layout.rancher()
             ? "with anonymous-auth=true in kube-apiserver-arg of " + layout.configuration()
             : "where anonymous.conditions of the AuthenticationConfiguration allows that path, or"
                 + " with --anonymous-auth=true";
-    return new Line(
+    return new ConditionResult(
         truth,
         EndpointReason.ANONYMOUS_ACCESS_OFF,
         ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off. %s."
@@ -180,9 +182,9 @@ final class BackendHealth {
             .formatted(String.join(", ", servers), path, remedy, withoutToken));
   }
 
-  private static Line forbidden(List<String> servers, String path) {
-    return new Line(
-        Truth.FALSE,
+  private static ConditionResult forbidden(List<String> servers, String path) {
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         EndpointReason.HEALTH_CHECK_FORBIDDEN,
         ("The API servers of %s answer 403 to the health check GET %s, so they receive"
                 + " traffic only while no other is ready. Allow the path by RBAC for the groups"
@@ -211,11 +213,11 @@ final class BackendHealth {
    * The holder reaches fewer API servers than others do, and clients depend on the holder. It also
    * learns of a dead server before the others, so the message does not claim that all answer.
    */
-  private static Line narrow(String node, NodeReport report, int up) {
+  private static ConditionResult narrow(String node, NodeReport report, int up) {
     String down =
         report.backendsDown().isEmpty() ? "" : ", not " + String.join(", ", report.backendsDown());
-    return new Line(
-        Truth.FALSE,
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         EndpointReason.SOME_DO_NOT_ANSWER,
         ("Node %s holds a virtual IP, and reaches %d of %d API servers%s."
                 + " The last health checks of another node reached all. The holder is the first"

@@ -1,10 +1,10 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ final class CertificateCoverage {
    * @param nodes names of all nodes with an API server
    * @param served by node whose API server answered a handshake, the addresses in its certificate
    */
-  static Line of(
+  static ConditionResult of(
       Collection<IpAddress> virtualIPs,
       Set<String> nodes,
       Map<String, Set<IpAddress>> served,
@@ -30,7 +30,7 @@ final class CertificateCoverage {
     Set<String> silent = new TreeSet<>(nodes);
     silent.removeAll(served.keySet());
     if (served.isEmpty()) {
-      return Line.unknown("No API server certificate has been read yet.");
+      return ConditionResult.unknown("No API server certificate has been read yet.");
     }
     Map<IpAddress, Set<String>> lacking = new TreeMap<>();
     served.forEach(
@@ -39,8 +39,8 @@ final class CertificateCoverage {
                 .filter(a -> !certificate.contains(a))
                 .forEach(a -> lacking.computeIfAbsent(a, x -> new TreeSet<>()).add(node)));
     if (lacking.isEmpty()) {
-      return new Line(
-          Truth.TRUE,
+      return new ConditionResult(
+          ConditionStatus.TRUE,
           EndpointReason.CERTIFICATE_COVERS,
           silent.isEmpty()
               ? "Every API server's certificate names every virtual IP."
@@ -52,8 +52,8 @@ final class CertificateCoverage {
         lacking.entrySet().stream()
             .map(l -> l.getKey() + " on " + String.join(", ", l.getValue()))
             .toList();
-    return new Line(
-        Truth.FALSE,
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         EndpointReason.ADDRESS_NOT_IN_CERTIFICATE,
         "The API server's certificate lacks virtual IP %s: clients that use it fail TLS verification. %s"
             .formatted(

@@ -1,12 +1,12 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.PortCheck.Result;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +25,7 @@ final class ClientPorts {
    * @param was whether the condition is True so far. It stays so while results are missing, as they
    *     are for a moment in each move
    */
-  static Line of(
+  static ConditionResult of(
       String answering,
       Collection<IpAddress> addresses,
       Map<IpAddress, Map<String, PortCheck>> checks,
@@ -47,21 +47,23 @@ final class ClientPorts {
       closed.add(
           "Another possible cause is a Service that has the virtual IP in spec.externalIPs:"
               + " docs/troubleshooting.md.");
-      return new Line(
-          Truth.FALSE, EndpointReason.CLIENT_PORT_UNREACHABLE, String.join(" ", closed));
+      return new ConditionResult(
+          ConditionStatus.FALSE, EndpointReason.CLIENT_PORT_UNREACHABLE, String.join(" ", closed));
     }
     if (untried.isEmpty()) {
-      return new Line(
-          Truth.TRUE, EndpointReason.ANSWERING, answering + " " + String.join(" ", open));
+      return new ConditionResult(
+          ConditionStatus.TRUE, EndpointReason.ANSWERING, answering + " " + String.join(" ", open));
     }
     String waiting =
         "The probe of the client port of %s has no result yet."
             .formatted(IpAddress.join(", ", untried));
-    return was ? new Line(Truth.TRUE, EndpointReason.ANSWERING, waiting) : Line.unknown(waiting);
+    return was
+        ? new ConditionResult(ConditionStatus.TRUE, EndpointReason.ANSWERING, waiting)
+        : ConditionResult.unknown(waiting);
   }
 
   /** Whether a result is about to come. No event tells of that of another replica. */
-  static boolean pending(Snapshot snapshot) {
+  static boolean pending(EndpointFacts snapshot) {
     return snapshot.holders().ports().values().stream()
         .flatMap(checks -> checks.values().stream())
         .anyMatch(check -> check.result() == Result.PENDING);

@@ -1,10 +1,10 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;
@@ -29,14 +29,14 @@ public final class ClusterUse {
    *     the cluster
    * @param resolved addresses by DNS name
    */
-  static Line of(
+  static ConditionResult of(
       List<IpAddress> addresses,
       int port,
       int apiPort,
       List<NamedServer> named,
       Map<String, Set<IpAddress>> resolved) {
     if (named.isEmpty()) {
-      return Line.unknown(
+      return ConditionResult.unknown(
           "No ConfigMap of kubeadm was found, so nothing was checked. Let the other nodes use a"
               + " virtual IP: docs/distributions.md.");
     }
@@ -50,9 +50,10 @@ public final class ClusterUse {
                         + (n.server().isEmpty() ? " (names none)" : " (" + n.server() + ")"))
             .toList();
     return others.isEmpty()
-        ? new Line(Truth.TRUE, EndpointReason.CLUSTER_USES_ENDPOINT, read(named, port))
-        : new Line(
-            Truth.FALSE,
+        ? new ConditionResult(
+            ConditionStatus.TRUE, EndpointReason.NO_OTHER_SERVER_NAMED, read(named, port))
+        : new ConditionResult(
+            ConditionStatus.FALSE,
             EndpointReason.OTHER_SERVER_NAMED,
             ("The server in ConfigMap %s is not a virtual IP with port %d. Configuration"
                     + " generated from it does not survive the loss of that server:"

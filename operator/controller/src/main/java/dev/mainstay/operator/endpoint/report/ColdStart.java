@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig;
@@ -8,9 +8,9 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -33,10 +33,10 @@ public final class ColdStart {
   private ColdStart() {}
 
   /** Includes nodes that do not report now, because those are the ones that will have to boot. */
-  static Line of(Snapshot snapshot) {
+  static ConditionResult of(EndpointFacts snapshot) {
     if (snapshot.cluster().layout().rancher()) {
-      return new Line(
-          Truth.TRUE,
+      return new ConditionResult(
+          ConditionStatus.TRUE,
           EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
           "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
     }
@@ -61,7 +61,7 @@ public final class ColdStart {
    * @param servers by node, the URL in its kubelet.conf; empty text where it cannot be read
    * @param resolved addresses by DNS name
    */
-  static Line of(
+  static ConditionResult of(
       Collection<IpAddress> virtualIPs,
       int balancerPort,
       Map<String, List<IpAddress>> nodes,
@@ -93,8 +93,8 @@ public final class ColdStart {
               }
             });
     if (!waiting.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.KUBELET_NEEDS_VIRTUAL_IP,
           ("After a power loss of all nodes the kubelet of %s would wait for a virtual IP or"
                   + " load balancer that needs pods which it has to start. Point it at the API server of its own"
@@ -109,7 +109,7 @@ public final class ColdStart {
                       : ""));
     }
     if (!unknown.isEmpty()) {
-      return Line.unknown(
+      return ConditionResult.unknown(
           ("Which API server the kubelet of %s uses is not known:"
                   + " /etc/kubernetes/kubelet.conf is missing, was replaced after the vip pod of"
                   + " the node started, names a host that does not resolve, or the node has not"
@@ -118,9 +118,9 @@ public final class ColdStart {
               .formatted(String.join(", ", unknown)));
     }
     return nodes.isEmpty()
-        ? Line.unknown(Line.NO_REPORTS)
-        : new Line(
-            Truth.TRUE,
+        ? ConditionResult.unknown(ConditionResult.NO_REPORTS)
+        : new ConditionResult(
+            ConditionStatus.TRUE,
             EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
             elsewhere.isEmpty()
                 ? "The kubelet.conf of each selected node names that node itself, and no virtual IP."
@@ -133,7 +133,7 @@ public final class ColdStart {
    * Whether the condition is False. While it is unknown, as after a restart of the operator, the
    * answer in the nodes' configurations stays.
    */
-  public static boolean kubeletNeedsAddress(Snapshot snapshot) {
+  public static boolean kubeletNeedsAddress(EndpointFacts snapshot) {
     return switch (of(snapshot).truth()) {
       case TRUE -> false;
       case FALSE -> true;

@@ -18,8 +18,8 @@ import static dev.mainstay.operator.status.ConditionType.STALLED;
 import static dev.mainstay.operator.status.ConditionType.TOKENS_ACCEPTED;
 
 import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
@@ -28,15 +28,15 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.CertificateReport;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.TokenAnswer;
-import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.status.Warnings;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -82,16 +82,21 @@ final class Conditions {
   record Doubts(Duration holder, Duration unanswered, Duration oneSided, Duration forbidden) {}
 
   static void put(
-      ConditionSet set, Snapshot snapshot, Outcome outcome, Doubts doubts, List<Warning> warnings) {
+      ConditionSet set,
+      EndpointFacts snapshot,
+      Outcome outcome,
+      Doubts doubts,
+      List<Warning> warnings) {
     EndpointPlan plan = outcome.plan();
     // Released messages end with these warnings. A new one is only listed.
     String lost = Warnings.suffix(warnings, EndpointReason.SOURCE_ADDRESS_LOST);
     String blocked = Warnings.suffix(warnings, EndpointReason.HANDSHAKES_BLOCKED);
     String unread = Warnings.suffix(warnings, EndpointReason.TRACK_FILES_UNREAD);
     boolean routed = snapshot.spec().routed();
-    Line answering = routed ? Announcement.available(snapshot) : available(snapshot, plan, doubts);
-    Line available =
-        answering.truth() == Truth.TRUE
+    ConditionResult answering =
+        routed ? Announcement.available(snapshot) : available(snapshot, plan, doubts);
+    ConditionResult available =
+        answering.truth() == ConditionStatus.TRUE
             ? ClientPorts.of(
                 answering.message(),
                 plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
@@ -105,20 +110,24 @@ final class Conditions {
     put(
         set,
         AVAILABLE,
-        available.truth() == Truth.TRUE ? available : BrokenNodes.mention(available, broken));
-    Line tolerant = FaultTolerance.of(snapshot, was(snapshot, FAULT_TOLERANT)).append(lost);
+        available.truth() == ConditionStatus.TRUE
+            ? available
+            : BrokenNodes.mention(available, broken));
+    ConditionResult tolerant =
+        FaultTolerance.of(snapshot, was(snapshot, FAULT_TOLERANT)).append(lost);
     tolerant =
-        tolerant.truth() == Truth.TRUE
+        tolerant.truth() == ConditionStatus.TRUE
             ? BrokenNodes.mention(tolerant, broken)
             : BrokenNodes.fail(tolerant, broken);
     put(set, FAULT_TOLERANT, limits.faultTolerant(tolerant.append(blocked)).append(unread));
-    Line unique = routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
+    ConditionResult unique =
+        routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
     put(set, BACKENDS_HEALTHY, BackendHealth.of(snapshot, plan, doubts.forbidden()));
     put(set, COMPONENTS_HEALTHY, snapshot.findings().components().line());
-    Line applied = configurationApplied(snapshot, outcome);
+    ConditionResult applied = configurationApplied(snapshot, outcome);
     put(set, CONFIGURATION_APPLIED, applied);
-    Line coldStart = ColdStart.of(snapshot);
+    ConditionResult coldStart = ColdStart.of(snapshot);
     put(set, COLD_START_SAFE, coldStart);
     // A new leader has seen no certificate yet. What the last leader saw stays until it has.
     if (!snapshot.findings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
@@ -131,7 +140,7 @@ final class Conditions {
               snapshot.findings().certificates(),
               snapshot.cluster().layout()));
     }
-    Optional<Line> tokens = snapshot.findings().tokens();
+    Optional<ConditionResult> tokens = snapshot.findings().tokens();
     if (tokens.isPresent() || !set.knows(TOKENS_ACCEPTED)) {
       put(set, TOKENS_ACCEPTED, tokens.orElse(TokenAnswer.NOT_COMPARED));
     }
@@ -160,11 +169,12 @@ final class Conditions {
         new Progress.Others(available, unique, applied, coldStart));
   }
 
-  private static void put(ConditionSet set, ConditionType type, Line line) {
+  private static void put(ConditionSet set, ConditionType type, ConditionResult line) {
     set.put(type, line.truth(), line.reason(), line.message());
   }
 
-  private static Line available(Snapshot snapshot, EndpointPlan plan, Doubts doubts) {
+  private static ConditionResult available(
+      EndpointFacts snapshot, EndpointPlan plan, Doubts doubts) {
     Map<IpAddress, AddressView> answers = snapshot.holders().answers();
     // A replica on a node without IPv6 relies on what the others see of these addresses.
     List<HolderViews> unprobed =
@@ -173,7 +183,7 @@ final class Conditions {
             .toList();
     if (plan.instances().isEmpty()
         || (answers.isEmpty() && unprobed.stream().allMatch(v -> v.network().isEmpty()))) {
-      return Line.unknown("No virtual IP has been probed yet.");
+      return ConditionResult.unknown("No virtual IP has been probed yet.");
     }
     boolean was = was(snapshot, AVAILABLE);
     List<IpAddress> silent =
@@ -186,15 +196,16 @@ final class Conditions {
       unprobed.stream().filter(v -> v.holder().isEmpty()).forEach(v -> silent.add(v.address()));
     }
     if (!silent.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.NO_ANSWER,
           "Virtual IP %s does not answer.".formatted(IpAddress.join(", ", silent)));
     }
     Map<IpAddress, Set<String>> oneSided = snapshot.holders().oneSided();
     return oneSided.isEmpty() || (was && !lasts(plan, doubts.oneSided()))
-        ? new Line(Truth.TRUE, EndpointReason.ANSWERING, "Every virtual IP answers.")
-        : new Line(Truth.FALSE, EndpointReason.NO_ANSWER, text(oneSided));
+        ? new ConditionResult(
+            ConditionStatus.TRUE, EndpointReason.ANSWERING, "Every virtual IP answers.")
+        : new ConditionResult(ConditionStatus.FALSE, EndpointReason.NO_ANSWER, text(oneSided));
   }
 
   private static String text(Map<IpAddress, Set<String>> oneSided) {
@@ -226,17 +237,18 @@ final class Conditions {
   }
 
   /** Whether this condition was true in the status as it was read. */
-  private static boolean was(Snapshot snapshot, ConditionType type) {
+  private static boolean was(EndpointFacts snapshot, ConditionType type) {
     return Optional.ofNullable(snapshot.status()).map(s -> s.conditions()).stream()
         .flatMap(List::stream)
         .anyMatch(c -> c.type().equals(type.text()) && c.status().equals("True"));
   }
 
-  private static Line holderUnique(Snapshot snapshot, EndpointPlan plan, Doubts doubts) {
+  private static ConditionResult holderUnique(
+      EndpointFacts snapshot, EndpointPlan plan, Doubts doubts) {
     if (plan.instances().isEmpty() || snapshot.reports().isEmpty()) {
-      return Line.unknown(Line.NO_REPORTS);
+      return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
-    Optional<Line> doubt =
+    Optional<ConditionResult> doubt =
         snapshot
             .holders()
             .doubt()
@@ -250,20 +262,22 @@ final class Conditions {
    * While a step is pending, its description is the message. Otherwise the configuration hashes
    * that the nodes report decide.
    */
-  private static Line configurationApplied(Snapshot snapshot, Outcome outcome) {
-    return outcome.step() instanceof Step.Done
+  private static ConditionResult configurationApplied(EndpointFacts snapshot, Outcome outcome) {
+    return outcome.step() instanceof RolloutStep.Done
         ? AppliedConfiguration.of(
             outcome.rendering(), snapshot.nodes().keySet(), snapshot.reports())
-        : new Line(Truth.FALSE, EndpointReason.OUTDATED, outcome.step().description());
+        : new ConditionResult(
+            ConditionStatus.FALSE, EndpointReason.OUTDATED, outcome.step().description());
   }
 
-  private static Line paused(Snapshot snapshot) {
+  private static ConditionResult paused(EndpointFacts snapshot) {
     return snapshot.spec().paused()
-        ? new Line(
-            Truth.TRUE,
+        ? new ConditionResult(
+            ConditionStatus.TRUE,
             EndpointReason.PAUSED_BY_USER,
             "spec.paused is true: the operator does not change the data plane. Failover"
                 + " still works.")
-        : new Line(Truth.FALSE, EndpointReason.NOT_PAUSED, "spec.paused is false.");
+        : new ConditionResult(
+            ConditionStatus.FALSE, EndpointReason.NOT_PAUSED, "spec.paused is false.");
   }
 }

@@ -2,9 +2,9 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.protocol.report.ConnectionLoad;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -12,25 +12,26 @@ import java.util.TreeMap;
 /** Warns of nodes that near or have reached {@code maxConnections}. Pure. */
 record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
   /** While one HAProxy is replaced or has failed, the other one has to carry all. */
-  Line faultTolerant(Line line) {
+  ConditionResult faultTolerant(ConditionResult line) {
     return message(false)
         .map(
             text ->
-                line.truth() == Truth.TRUE
+                line.truth() == ConditionStatus.TRUE
                     ? limit(text)
-                    : new Line(line.truth(), line.reason(), line.message() + " " + text))
+                    : new ConditionResult(line.truth(), line.reason(), line.message() + " " + text))
         .orElse(line);
   }
 
   /** The probe of the clients' port would blame a firewall. */
-  Line available(Line line) {
+  ConditionResult available(ConditionResult line) {
     boolean answers =
-        line.truth() == Truth.TRUE || line.reason() == EndpointReason.CLIENT_PORT_UNREACHABLE;
+        line.truth() == ConditionStatus.TRUE
+            || line.reason() == EndpointReason.CLIENT_PORT_UNREACHABLE;
     return message(true).filter(_ -> answers).map(ConnectionLimits::limit).orElse(line);
   }
 
-  private static Line limit(String message) {
-    return new Line(Truth.FALSE, EndpointReason.CONNECTION_LIMIT, message);
+  private static ConditionResult limit(String message) {
+    return new ConditionResult(ConditionStatus.FALSE, EndpointReason.CONNECTION_LIMIT, message);
   }
 
   private Optional<String> message(boolean onlyFull) {

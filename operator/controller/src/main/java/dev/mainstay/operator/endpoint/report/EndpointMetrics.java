@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -209,7 +209,7 @@ public final class EndpointMetrics {
   private static List<NodeReport> reports(EndpointView view) {
     return view.nodes().values().stream()
         .filter(sight -> sight.failures() == 0)
-        .map(NodeSight::report)
+        .map(NodeObservation::report)
         .filter(Objects::nonNull)
         .toList();
   }

@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
@@ -116,7 +116,7 @@ public record EndpointReport(
     return askedAt == null || askedAt.plus(STALE).isBefore(now);
   }
 
-  private static List<IpAddress> held(EndpointView view, NodeSight node, Instant now) {
+  private static List<IpAddress> held(EndpointView view, NodeObservation node, Instant now) {
     return node.fresh(now).stream()
         .flatMap(report -> report.held().stream().filter(a -> !view.hasYielded(report, a)))
         .toList();
@@ -125,7 +125,7 @@ public record EndpointReport(
   private static Address address(
       IpAddress address,
       AddressView seen,
-      Map<String, NodeSight> nodes,
+      Map<String, NodeObservation> nodes,
       Set<String> onNodes,
       Instant now) {
     String holder = seen.holder();

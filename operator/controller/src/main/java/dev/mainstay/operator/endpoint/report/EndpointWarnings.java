@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.api.v1alpha1.Warning;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.Warnings;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class EndpointWarnings {
   private EndpointWarnings() {}
 
-  static List<Warning> of(Snapshot snapshot, EndpointPlan plan) {
+  static List<Warning> of(EndpointFacts snapshot, EndpointPlan plan) {
     return Warnings.listed(
         Stream.of(
                 LostAddresses.check(snapshot, plan),

@@ -1,18 +1,18 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Collection;
@@ -51,10 +51,10 @@ public final class FaultTolerance implements AddressSurvival {
     Outlook worst = Outlook.SURVIVES;
     for (String endpoint : observer.endpoints()) {
       Outlook outlook = ifLost(endpoint, observer.view(endpoint), node, leaving, clock.instant());
-      if (outlook.survives() == Truth.FALSE) {
+      if (outlook.survives() == ConditionStatus.FALSE) {
         return outlook;
       }
-      worst = outlook.survives() == Truth.UNKNOWN ? outlook : worst;
+      worst = outlook.survives() == ConditionStatus.UNKNOWN ? outlook : worst;
     }
     return worst;
   }
@@ -73,7 +73,7 @@ public final class FaultTolerance implements AddressSurvival {
             .flatMap(sight -> sight.fresh(now).stream())
             .filter(report -> report.backendsUp() > 0 && report.backendsDown().contains(node))
             .toList();
-    return ifLost(endpoint, view, node, leaving, now).survives() == Truth.TRUE
+    return ifLost(endpoint, view, node, leaving, now).survives() == ConditionStatus.TRUE
         || (!independent.isEmpty() && canBeHeld(view.addresses().keySet(), independent));
   }
 
@@ -100,7 +100,7 @@ public final class FaultTolerance implements AddressSurvival {
     // Its API server and etcd member may pass their checks, but they are not reliable.
     if (!broken.isEmpty() && !broken.contains(node) && reports.size() <= view.nodes().size() / 2) {
       return new Outlook(
-          Truth.FALSE,
+          ConditionStatus.FALSE,
           "ControlPlaneEndpoint %s would be left without a majority of healthy nodes, because of the partial failure of %s"
               .formatted(endpoint, String.join(", ", new TreeSet<>(broken.evidence().keySet()))));
     }
@@ -114,18 +114,18 @@ public final class FaultTolerance implements AddressSurvival {
     }
     if (view.nodes().isEmpty() || others.stream().anyMatch(Optional::isEmpty)) {
       return new Outlook(
-          Truth.UNKNOWN,
+          ConditionStatus.UNKNOWN,
           "not every node of ControlPlaneEndpoint %s has reported its status recently"
               .formatted(endpoint));
     }
     return new Outlook(
-        Truth.FALSE,
+        ConditionStatus.FALSE,
         canBeHeld(addresses, reports)
             ? "no other API server answers behind ControlPlaneEndpoint " + endpoint
             : "no other node can hold the virtual IPs of ControlPlaneEndpoint " + endpoint);
   }
 
-  private static Stream<NodeSight> spares(
+  private static Stream<NodeObservation> spares(
       EndpointView view, String node, Set<String> leaving, PartialFailures broken) {
     return view.nodes().values().stream()
         .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
@@ -138,17 +138,17 @@ public final class FaultTolerance implements AddressSurvival {
    * @param was whether it is True so far. Then the report of a silent node counts for some more
    *     seconds, because its agent may only restart. It never makes the condition True
    */
-  static Line of(Snapshot snapshot, boolean was) {
+  static ConditionResult of(EndpointFacts snapshot, boolean was) {
     Map<String, NodeReport> answering = new TreeMap<>(snapshot.healthyReports());
     answering.keySet().removeAll(silent(snapshot));
-    Line now = of(snapshot, answering);
-    if (now.truth() == Truth.TRUE
+    ConditionResult now = of(snapshot, answering);
+    if (now.truth() == ConditionStatus.TRUE
         || !was
-        || of(snapshot, snapshot.healthyReports()).truth() != Truth.TRUE) {
+        || of(snapshot, snapshot.healthyReports()).truth() != ConditionStatus.TRUE) {
       return now;
     }
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EndpointReason.ANOTHER_NODE_MAY_FAIL,
         ("No report from %s just now. The agent may just be restarting, so this turns"
                 + " False after seven seconds.")
@@ -156,7 +156,7 @@ public final class FaultTolerance implements AddressSurvival {
   }
 
   /** Selected nodes that did not answer the last poll, or have no recent report. */
-  static Set<String> silent(Snapshot snapshot) {
+  static Set<String> silent(EndpointFacts snapshot) {
     Set<String> silent = new TreeSet<>(snapshot.nodes().keySet());
     snapshot.view().nodes().values().stream()
         .filter(sight -> sight.failures() == 0 && sight.fresh(snapshot.now()).isPresent())
@@ -164,30 +164,32 @@ public final class FaultTolerance implements AddressSurvival {
     return silent;
   }
 
-  private static Line of(Snapshot snapshot, Map<String, NodeReport> reports) {
+  private static ConditionResult of(EndpointFacts snapshot, Map<String, NodeReport> reports) {
     Set<IpAddress> addresses =
         served(snapshot.addresses(), reports.values(), snapshot.nodes().size());
     if (reports.isEmpty()) {
-      return Line.unknown(Line.NO_REPORTS);
+      return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     if (snapshot.nodes().size() == 1) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.ONLY_ONE_NODE,
           "There is one control-plane node; three survive the loss of one. "
               + MissingLabel.orElse(snapshot, "Add two nodes."));
     }
     if (snapshot.nodes().size() == 2) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.EVEN_NODE_COUNT,
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
               + " loses its quorum with either. "
               + MissingLabel.orElse(snapshot, "Add a third node."));
     }
     if (reports.values().stream().noneMatch(FaultTolerance::mayHoldAny)) {
-      return new Line(
-          Truth.FALSE, EndpointReason.NO_NODE_TO_SPARE, "No node can hold the address now.");
+      return new ConditionResult(
+          ConditionStatus.FALSE,
+          EndpointReason.NO_NODE_TO_SPARE,
+          "No node can hold the address now.");
     }
     int up = reports.values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
     long able =
@@ -203,8 +205,8 @@ public final class FaultTolerance implements AddressSurvival {
             .filter(node -> !survive(addresses, without(node, reports)))
             .findFirst();
     if (needed.isPresent()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
           "%s; a failure of %s cannot be tolerated now%s."
               .formatted(
@@ -215,8 +217,8 @@ public final class FaultTolerance implements AddressSurvival {
                       : ""));
     }
     if (!keepsQuorum(reports.size(), snapshot.nodes().size())) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
           ("%s; only %d of %d nodes %s, and no further failure can be tolerated. If the"
                       + " others are down,")
@@ -239,8 +241,10 @@ public final class FaultTolerance implements AddressSurvival {
         up < snapshot.backends()
             ? " Whether etcd survives the loss of a node is not checked here: see EtcdTopology."
             : "";
-    return new Line(
-        Truth.TRUE, EndpointReason.ANOTHER_NODE_MAY_FAIL, "%s.%s%s".formatted(counts, even, etcd));
+    return new ConditionResult(
+        ConditionStatus.TRUE,
+        EndpointReason.ANOTHER_NODE_MAY_FAIL,
+        "%s.%s%s".formatted(counts, even, etcd));
   }
 
   /**

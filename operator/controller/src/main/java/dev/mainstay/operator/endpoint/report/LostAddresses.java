@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.api.v1alpha1.Warning;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -16,7 +16,7 @@ final class LostAddresses {
 
   private LostAddresses() {}
 
-  static Optional<Warning> check(Snapshot snapshot, EndpointPlan plan) {
+  static Optional<Warning> check(EndpointFacts snapshot, EndpointPlan plan) {
     Connectivity links = Connectivity.of(snapshot, plan);
     List<String> lost =
         plan.instances().stream()

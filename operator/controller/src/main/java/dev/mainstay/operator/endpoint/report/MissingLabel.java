@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.report;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Node;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,7 +13,7 @@ final class MissingLabel {
    * Asks for the label if a node that is not selected runs an API server. Otherwise it returns
    * {@code advice}, which asks for more nodes.
    */
-  static String orElse(Snapshot snapshot, String advice) {
+  static String orElse(EndpointFacts snapshot, String advice) {
     List<Node> others =
         snapshot.cluster().nodes().stream()
             .filter(node -> !snapshot.nodes().containsKey(node.name()))

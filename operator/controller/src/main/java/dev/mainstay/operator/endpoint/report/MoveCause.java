@@ -3,11 +3,11 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
@@ -45,7 +45,7 @@ final class MoveCause {
 
   static Cause of(
       Transition move,
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       Outcome outcome,
       PlannedMoves planned,
       Provider.OfNode providers) {
@@ -122,7 +122,7 @@ final class MoveCause {
     if (from != null && broken.contains(from)) {
       return new Cause(Kind.Failover, PartialFailures.CAUSE);
     }
-    NodeSight sight = from == null ? null : view.nodes().get(from);
+    NodeObservation sight = from == null ? null : view.nodes().get(from);
     Optional<NodeReport> report =
         Optional.ofNullable(sight).filter(s -> s.failures() == 0).flatMap(s -> s.fresh(now));
     if (report.isEmpty()) {

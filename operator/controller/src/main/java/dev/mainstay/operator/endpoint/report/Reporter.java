@@ -4,8 +4,8 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.facts.Withdrawals;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
@@ -16,11 +16,11 @@ import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.RootCause;
-import dev.mainstay.operator.status.Truth;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
@@ -87,7 +87,7 @@ public final class Reporter {
    * result, or the time in the status has to be renewed.
    */
   public UpdateControl<ControlPlaneEndpoint> report(
-      Snapshot snapshot, ReportMemory memory, Outcome outcome) {
+      EndpointFacts snapshot, ReportMemory memory, Outcome outcome) {
     List<Transition> moves =
         snapshot.spec().routed() ? memory.withdrawals.next(snapshot) : snapshot.moves();
     UpdateControl<ControlPlaneEndpoint> update = update(snapshot, memory, outcome, moves);
@@ -102,7 +102,7 @@ public final class Reporter {
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(
-      Snapshot snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
+      EndpointFacts snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = snapshot.status();
     boolean doubt =
         snapshot.holders().doubt().isPresent()
@@ -137,7 +137,7 @@ public final class Reporter {
 
   /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */
   private void warnOfCertificates(
-      Snapshot snapshot, ReportMemory memory, ControlPlaneEndpointStatus status) {
+      EndpointFacts snapshot, ReportMemory memory, ControlPlaneEndpointStatus status) {
     Condition due =
         conditions(status).stream().filter(EventTexts::warnsDaily).findFirst().orElse(null);
     SentEvent last = memory.certificateWarning;
@@ -172,9 +172,14 @@ public final class Reporter {
         .filter(type -> !Progress.TYPES.contains(type))
         .filter(
             type -> old || conditions(before).stream().noneMatch(c -> c.type().equals(type.text())))
-        .forEach(type -> conditions.put(type, Truth.UNKNOWN, EndpointReason.NOT_OBSERVED, message));
-    conditions.put(ConditionType.READY, Truth.FALSE, EndpointReason.RECONCILE_FAILED, message);
-    conditions.put(ConditionType.RECONCILING, Truth.TRUE, EndpointReason.RECONCILE_FAILED, message);
+        .forEach(
+            type ->
+                conditions.put(
+                    type, ConditionStatus.UNKNOWN, EndpointReason.NOT_OBSERVED, message));
+    conditions.put(
+        ConditionType.READY, ConditionStatus.FALSE, EndpointReason.RECONCILE_FAILED, message);
+    conditions.put(
+        ConditionType.RECONCILING, ConditionStatus.TRUE, EndpointReason.RECONCILE_FAILED, message);
     conditions.put(ConditionType.STALLED, Progress.NOT_STALLED);
     ControlPlaneEndpointStatus after = withConditions(before, conditions.toList());
     return after.equals(before)
@@ -187,11 +192,11 @@ public final class Reporter {
    * the daemons start.
    */
   private @Nullable FailoverStatus failovers(
-      Snapshot snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
+      EndpointFacts snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
     ControlPlaneEndpointStatus before = snapshot.status();
     FailoverStatus known = before == null ? null : before.failover();
     if (known == null) {
-      return outcome.step() instanceof Step.Done
+      return outcome.step() instanceof RolloutStep.Done
           ? new FailoverStatus(
               0L, null, null, snapshot.now().truncatedTo(ChronoUnit.MILLIS).toString())
           : null;

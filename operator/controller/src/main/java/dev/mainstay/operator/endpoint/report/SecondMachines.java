@@ -1,13 +1,13 @@
 package dev.mainstay.operator.endpoint.report;
 
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class SecondMachines {
   private SecondMachines() {}
 
   /** The False condition; empty if no such machine answers. */
-  static Optional<Line> found(Snapshot snapshot) {
+  static Optional<ConditionResult> found(EndpointFacts snapshot) {
     List<String> texts = new ArrayList<>();
     for (HolderViews view : snapshot.holders().views()) {
       snapshot
@@ -38,11 +38,12 @@ final class SecondMachines {
     return texts.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            new Line(Truth.FALSE, EndpointReason.SEVERAL_HOLDERS, String.join(" ", texts)));
+            new ConditionResult(
+                ConditionStatus.FALSE, EndpointReason.SEVERAL_HOLDERS, String.join(" ", texts)));
   }
 
   /** The True condition. It claims nothing about other machines unless the holders have asked. */
-  static Line none(Snapshot snapshot) {
+  static ConditionResult none(EndpointFacts snapshot) {
     List<IpAddress> unasked =
         snapshot.addresses().stream()
             .filter(
@@ -51,8 +52,8 @@ final class SecondMachines {
                         .noneMatch(report -> report.alsoAnswering().containsKey(address)))
             .toList();
     String kind = snapshot.hasIpv6() ? "ARP or NDP" : "ARP";
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EndpointReason.ONE_HOLDER,
         unasked.isEmpty()
             ? "One node holds each virtual IP, and no other machine answers its %s probes."
@@ -64,9 +65,9 @@ final class SecondMachines {
 
   /** Empty for a node whose own report tells whether it has the address: that is newer. */
   private static Optional<String> text(
-      Snapshot snapshot, HolderViews view, String holder, String mac) {
+      EndpointFacts snapshot, HolderViews view, String holder, String mac) {
     IpAddress address = view.address();
-    Optional<NodeSight> node =
+    Optional<NodeObservation> node =
         snapshot.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
     if (node.filter(n -> view.heard().contains(n.node()) && runs(n, address)).isPresent()) {
       // The other sources leave out the address of a demoted node, because it should be muted.
@@ -90,19 +91,19 @@ final class SecondMachines {
     return Optional.of("Virtual IP %s is on node %s, but %s.".formatted(address, holder, second));
   }
 
-  private static boolean has(NodeSight node, String mac) {
+  private static boolean has(NodeObservation node, String mac) {
     NodeReport last = node.report();
     return last != null && last.interfaces().stream().anyMatch(nic -> mac.equals(nic.mac()));
   }
 
-  private static boolean keeps(Snapshot snapshot, NodeSight node, IpAddress address) {
+  private static boolean keeps(EndpointFacts snapshot, NodeObservation node, IpAddress address) {
     NodeReport last = node.report();
     return last != null
         && last.held().contains(address)
         && snapshot.view().hasYielded(last, address);
   }
 
-  private static boolean runs(NodeSight node, IpAddress address) {
+  private static boolean runs(NodeObservation node, IpAddress address) {
     NodeReport last = node.report();
     return last != null && last.vrrp(address).isPresent();
   }

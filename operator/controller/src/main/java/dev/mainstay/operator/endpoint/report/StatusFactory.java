@@ -8,9 +8,9 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Ports;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Role;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
 import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
@@ -45,7 +45,7 @@ final class StatusFactory {
   private StatusFactory() {}
 
   static ControlPlaneEndpointStatus status(
-      Snapshot snapshot, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
+      EndpointFacts snapshot, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
     EndpointPlan plan = outcome.plan();
     Map<IpAddress, HolderViews> holders = new HashMap<>();
     snapshot.holders().views().forEach(view -> holders.put(view.address(), view));
@@ -90,7 +90,7 @@ final class StatusFactory {
   }
 
   /** An address that every node should announce by BGP. */
-  private static VirtualIPStatus announced(Snapshot snapshot, VrrpPlan.Instance instance) {
+  private static VirtualIPStatus announced(EndpointFacts snapshot, VrrpPlan.Instance instance) {
     return new VirtualIPStatus(
         instance.address().toString(),
         SpecValues.LOOPBACK,
@@ -113,14 +113,14 @@ final class StatusFactory {
   }
 
   private static VirtualIPStatus address(
-      Snapshot snapshot, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
+      EndpointFacts snapshot, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
     Optional<String> holder = views.holder();
     Allocation.Instance allocated = plan.allocation().instances().get(instance.address());
     return new VirtualIPStatus(
         instance.address().toString(),
         holder
             .map(h -> allocated == null ? null : allocated.seats().get(h))
-            .map(Allocation.Seat::iface)
+            .map(Allocation.VrrpMember::iface)
             .orElse(null),
         holder.orElse(null),
         holder.map(h -> since(snapshot, instance.address(), h)).orElse(null),
@@ -134,7 +134,7 @@ final class StatusFactory {
    * When the holder took the address. The time in the status is kept while the holder stays the
    * same; otherwise this is the time of the snapshot.
    */
-  private static String since(Snapshot snapshot, IpAddress address, String holder) {
+  private static String since(EndpointFacts snapshot, IpAddress address, String holder) {
     return Optional.ofNullable(snapshot.status())
         .map(ControlPlaneEndpointStatus::virtualIPs)
         .stream()
@@ -145,7 +145,7 @@ final class StatusFactory {
         .orElse(Timestamps.format(snapshot.now()));
   }
 
-  private static List<NodeStatus> nodes(Snapshot snapshot) {
+  private static List<NodeStatus> nodes(EndpointFacts snapshot) {
     CertificateDates dates = snapshot.findings().dates();
     PartialFailures broken = snapshot.partialFailures();
     Set<String> holders = snapshot.holders().nodes();
@@ -154,7 +154,7 @@ final class StatusFactory {
         .limit(MAX_NODES)
         .forEach(
             n -> {
-              NodeSight sight = snapshot.view().nodes().get(n.getKey());
+              NodeObservation sight = snapshot.view().nodes().get(n.getKey());
               Optional<NodeReport> report =
                   Optional.ofNullable(sight).flatMap(s -> s.fresh(snapshot.now()));
               boolean fault = broken.contains(n.getKey()) && !holders.contains(n.getKey());

@@ -3,7 +3,7 @@ package dev.mainstay.operator.endpoint.report;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ final class WokenClients {
   static @Nullable FailoverStatus add(
       FailoverStatus written,
       @Nullable FailoverStatus merged,
-      Map<String, NodeSight> nodes,
+      Map<String, NodeObservation> nodes,
       Instant now) {
     List<Failover> moves = FailoverHistory.entries(merged);
     if (merged == null || moves.isEmpty()) {
@@ -52,10 +52,10 @@ final class WokenClients {
     return new FailoverStatus(merged.total(), history.getFirst(), history, merged.since());
   }
 
-  private static Failover counted(Failover move, Map<String, NodeSight> nodes) {
+  private static Failover counted(Failover move, Map<String, NodeObservation> nodes) {
     Integer before = move.wokenClients();
     return Optional.ofNullable(nodes.get(move.to()))
-        .map(NodeSight::report)
+        .map(NodeObservation::report)
         .flatMap(report -> IpAddress.parse(move.address()).map(report.woken()::get))
         .map(count -> Math.clamp(count, 0, Failover.MOST_WOKEN_CLIENTS))
         .filter(count -> before == null || count > before) // an agent that restarts counts anew

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public record Connectivity(
     Map<IpAddress, Set<String>> offline, Map<IpAddress, Set<String>> online) {
   /** With BGP no node is offline, because the addresses belong to no network. */
-  public static Connectivity of(Snapshot snapshot, EndpointPlan plan) {
+  public static Connectivity of(EndpointFacts snapshot, EndpointPlan plan) {
     Map<IpAddress, Set<String>> offline = new TreeMap<>();
     Map<IpAddress, Set<String>> online = new TreeMap<>();
     Set<String> members = plan.candidates();

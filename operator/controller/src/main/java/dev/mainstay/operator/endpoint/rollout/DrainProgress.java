@@ -2,8 +2,8 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -22,14 +22,14 @@ public final class DrainProgress {
   /** The new holder wakes the clients of the old one within this time. */
   static final Duration WAKE_UP = Duration.ofMillis(1500);
 
-  private final Snapshot snapshot;
+  private final EndpointFacts snapshot;
   private final Outcome outcome;
   private final String node;
   private final Map<String, NodeReport> reports;
   private final List<String> waiting = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
 
-  private DrainProgress(Snapshot snapshot, Outcome outcome, String node) {
+  private DrainProgress(EndpointFacts snapshot, Outcome outcome, String node) {
     this.snapshot = snapshot;
     this.outcome = outcome;
     this.node = node;
@@ -37,7 +37,7 @@ public final class DrainProgress {
   }
 
   /** {@code node}: has the permit. */
-  public static Progress of(Snapshot snapshot, Outcome outcome, String node) {
+  public static Progress of(EndpointFacts snapshot, Outcome outcome, String node) {
     boolean serves = !snapshot.served().isEmpty() || !snapshot.nodeConfigs().isEmpty();
     boolean uses = snapshot.nodes().containsKey(node) || snapshot.nodeConfigs().containsKey(node);
     return serves && uses ? new DrainProgress(snapshot, outcome, node).judge() : Progress.LEFT;
@@ -126,7 +126,7 @@ public final class DrainProgress {
   }
 
   private boolean holds(IpAddress address) {
-    HolderSight sight = snapshot.holders().own();
+    HolderObservation sight = snapshot.holders().own();
     return node.equals(sight.answers().get(address))
         || sight.kernels().getOrDefault(address, Set.of()).contains(node)
         || sight.claims().getOrDefault(address, Set.of()).contains(node);

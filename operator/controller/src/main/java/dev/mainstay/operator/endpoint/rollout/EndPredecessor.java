@@ -1,7 +1,7 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * Delete the DaemonSets of the provider that the resource had before. Their pods have the virtual
  * IPs until then. Repeated until the pods are gone.
  */
-public record EndPredecessor(Set<Component> components) implements Step.Other {
+public record EndPredecessor(Set<Component> components) implements RolloutStep.Other {
   public EndPredecessor {
     components = Set.copyOf(components);
   }

@@ -5,7 +5,7 @@ import dev.mainstay.operator.vrrp.rollout.PodOutage;
 import dev.mainstay.operator.vrrp.rollout.PodReplacement;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.Optional;
 
 /** Replaces the pods of an endpoint so that each node keeps a working load balancer. */
@@ -13,11 +13,11 @@ final class HaproxyRollout {
   private HaproxyRollout() {}
 
   /** As {@link PodReplacement#next}. */
-  static Optional<Step> next(RolloutState s, Component component) {
-    Optional<Step> step = PodReplacement.next(s, component, pod -> keepTwin(s, pod));
+  static Optional<RolloutStep> next(RolloutState s, Component component) {
+    Optional<RolloutStep> step = PodReplacement.next(s, component, pod -> keepTwin(s, pod));
     // After this step every new pod gets the new template. So the other load balancer has to work
     // on all nodes first.
-    return step.equals(Optional.of(new Step.Apply(Component.LB_B)))
+    return step.equals(Optional.of(new RolloutStep.Apply(Component.LB_B)))
         ? PodReplacement.unproven(s, Component.LB_A).or(() -> step)
         : step;
   }
@@ -26,7 +26,7 @@ final class HaproxyRollout {
    * Checks whether this load balancer may be replaced: its twin must serve, and no other pod may be
    * out.
    */
-  private static Optional<Step> keepTwin(RolloutState s, Pod pod) {
+  private static Optional<RolloutStep> keepTwin(RolloutState s, Pod pod) {
     // Whoever leaves kube-vip may do so because it does not work.
     boolean leaves =
         pod.component().equals(Component.VIP) && ProviderChange.predecessorEnded(s).isPresent();

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -39,7 +39,7 @@ public final class LeavingNodes {
   }
 
   /** The same settings, with pods on the nodes that have not finished leaving. */
-  public ChildSettings keepPods(ChildSettings settings, Snapshot snapshot, Agents agents) {
+  public ChildSettings keepPods(ChildSettings settings, EndpointFacts snapshot, Agents agents) {
     Set<String> leaving = new TreeSet<>(seated(snapshot));
     leaving.removeAll(settings.seated());
     leaving.removeAll(snapshot.nodes().keySet());
@@ -55,7 +55,7 @@ public final class LeavingNodes {
   }
 
   /** Nodes that have an agent because its DaemonSet names them. */
-  private static List<String> seated(Snapshot snapshot) {
+  private static List<String> seated(EndpointFacts snapshot) {
     return Optional.ofNullable(snapshot.daemonSets().get(Component.VIP))
         .map(set -> Labels.annotation(set, Labels.SEATED))
         .map(names -> List.of(names.split(",", -1)))

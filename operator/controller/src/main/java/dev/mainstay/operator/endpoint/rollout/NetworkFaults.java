@@ -1,9 +1,9 @@
 package dev.mainstay.operator.endpoint.rollout;
 
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.Holders;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Timer;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +22,7 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
   /** Much longer than two reports can disagree about an ordinary move. */
   private static final Duration SPLIT = Duration.ofSeconds(10);
 
-  static NetworkFaults of(Snapshot snapshot, Connectivity links, Timer holderInDoubt) {
+  static NetworkFaults of(EndpointFacts snapshot, Connectivity links, Timer holderInDoubt) {
     Set<IpAddress> split = split(snapshot.holders(), links, holderInDoubt);
     Set<IpAddress> dead = links.leftOnFewerThan(1);
     dead.addAll(split);
@@ -64,10 +64,10 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
   }
 
   private static Holders without(Holders all, Set<IpAddress> addresses) {
-    HolderSight own = all.own();
+    HolderObservation own = all.own();
     return new Holders(
         without(all.answers(), addresses),
-        new HolderSight(
+        new HolderObservation(
             without(own.answers(), addresses),
             without(own.claims(), addresses),
             without(own.kernels(), addresses),

@@ -3,10 +3,10 @@ package dev.mainstay.operator.endpoint.rollout;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.endpoint.facts.Timer;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -18,7 +18,7 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import dev.mainstay.operator.vrrp.rollout.VacantAddresses;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,23 +41,23 @@ public final class NextStep {
           EndpointReason.LAST_BACKEND);
 
   private final Provider provider;
-  private final Snapshot snapshot;
+  private final EndpointFacts snapshot;
   private final RolloutMemory memory;
   private final EndpointPlan plan;
   private final Rendering rendering;
-  private final Fitness fitness;
+  private final RolloutReadiness fitness;
   private final NetworkFaults faults;
   private final RolloutStates states;
   private final ServerListUpdate servers;
 
   /** The timers of one endpoint's rollout. */
   public static final class RolloutMemory {
-    private final Fitness.PodTimers pods;
+    private final RolloutReadiness.PodTimers pods;
     private final LeaseFaults leases;
     private final Timer holderInDoubt;
 
     public RolloutMemory(LongSupplier nanos, Timer holderInDoubt) {
-      this.pods = new Fitness.PodTimers(nanos);
+      this.pods = new RolloutReadiness.PodTimers(nanos);
       this.leases = new LeaseFaults(new Stopwatch<>(nanos), new HashSet<>());
       this.holderInDoubt = holderInDoubt;
     }
@@ -68,7 +68,7 @@ public final class NextStep {
    */
   public NextStep(
       Provider provider,
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       RolloutMemory memory,
       EndpointPlan plan,
       Rendering rendering,
@@ -80,7 +80,7 @@ public final class NextStep {
     this.rendering = rendering;
     Map<Component, Set<String>> holding = provider.holding(snapshot, plan, rendering.nodes());
     this.fitness =
-        new Fitness(
+        new RolloutReadiness(
             snapshot,
             provider.name(),
             holding.keySet(),
@@ -104,15 +104,20 @@ public final class NextStep {
   public Outcome after(
       Verdict verdict, Set<Component> damaged, Function<Component, Verdict> dryRun) {
     return switch (verdict) {
-      case Verdict.Reject r -> instead(new Step.Stop(r.reason(), r.message() + unmet()));
+      case Verdict.Reject r -> instead(new RolloutStep.Stop(r.reason(), r.message() + unmet()));
       case Verdict.Hold h when h.reason() == EndpointReason.WAITING_FOR_AGENTS -> {
         RolloutState state = states.agents(damaged);
-        Step step = Admission.checked(state, Rollout.agents(state), dryRun);
-        yield instead(step instanceof Step.Done ? new Step.Wait(h.reason(), h.message()) : step);
+        RolloutStep step = Admission.checked(state, Rollout.agents(state), dryRun);
+        yield instead(
+            step instanceof RolloutStep.Done
+                ? new RolloutStep.Wait(h.reason(), h.message())
+                : step);
       }
       case Verdict.Hold h -> {
-        Optional<Step> urgent = waits(h, snapshot) ? Optional.empty() : urgent(states.all(damaged));
-        yield instead(urgent.orElseGet(() -> new Step.Wait(h.reason(), h.message() + unmet())));
+        Optional<RolloutStep> urgent =
+            waits(h, snapshot) ? Optional.empty() : urgent(states.all(damaged));
+        yield instead(
+            urgent.orElseGet(() -> new RolloutStep.Wait(h.reason(), h.message() + unmet())));
       }
       case Verdict.Allow a -> {
         RolloutState state = states.all(damaged);
@@ -125,12 +130,12 @@ public final class NextStep {
    * Uses this step instead of a computed one. No switchover starts or continues, but one that takes
    * too long is ended.
    */
-  public Outcome instead(Step step) {
+  public Outcome instead(RolloutStep step) {
     return new Outcome(plan, rendering, step, switchover());
   }
 
   /** The steps that come before the rollout and before a switchover. */
-  private Optional<Step> urgent(RolloutState state) {
+  private Optional<RolloutStep> urgent(RolloutState state) {
     return servers
         .write()
         .or(
@@ -141,7 +146,7 @@ public final class NextStep {
   }
 
   /** The replicas' probes count too, because they may come from another network. */
-  private static Map<IpAddress, Set<String>> vacant(Snapshot snapshot) {
+  private static Map<IpAddress, Set<String>> vacant(EndpointFacts snapshot) {
     Map<IpAddress, Set<String>> vacant = VacantAddresses.in(snapshot.reports());
     snapshot.holders().views().stream()
         .filter(view -> !view.network().isEmpty() || !view.kernels().isEmpty())
@@ -153,7 +158,7 @@ public final class NextStep {
    * Whether the verdict blocks every step. While we wait for agents, their pods are still started.
    * A wait for a node that leaves does not keep a vacant address from the others.
    */
-  public static boolean waits(Verdict verdict, Snapshot snapshot) {
+  public static boolean waits(Verdict verdict, EndpointFacts snapshot) {
     return verdict instanceof Verdict.Hold h
         && h.reason() != EndpointReason.WAITING_FOR_AGENTS
         && (!WAITS_FOR_A_NODE.contains(h.reason()) || vacant(snapshot).isEmpty());
@@ -185,13 +190,13 @@ public final class NextStep {
   private Outcome switched(RolloutState state, Function<Component, Verdict> dryRun) {
     SwitchoverStatus before = running();
     boolean moving = before != null && before.run() != null && before.run().endedAt() == null;
-    Step due = Rollout.next(state);
-    Step step =
-        moving && due instanceof Step.HandOver ? due : Admission.checked(state, due, dryRun);
+    RolloutStep due = Rollout.next(state);
+    RolloutStep step =
+        moving && due instanceof RolloutStep.HandOver ? due : Admission.checked(state, due, dryRun);
     if (ProviderChange.isPending(state) && !moving) {
       return instead(step);
     }
-    Optional<Step> repair =
+    Optional<RolloutStep> repair =
         moving ? Optional.empty() : provider.repair(snapshot, plan, state, memory.leases);
     if (repair.isPresent()) {
       return instead(repair.get());
@@ -204,17 +209,17 @@ public final class NextStep {
                 snapshot.now(),
                 asked(),
                 running(),
-                step instanceof Step.HandOver h ? Optional.of(h) : Optional.empty(),
+                step instanceof RolloutStep.HandOver h ? Optional.of(h) : Optional.empty(),
                 holders,
                 candidates(state, holders),
                 snapshot.drain()));
-    Step next =
+    RolloutStep next =
         SwitchoverSteps.next(
             state, decision, step, run -> provider.release(snapshot.name(), state, run));
-    if (next instanceof Step.ReplacePod r) {
+    if (next instanceof RolloutStep.ReplacePod r) {
       fitness.restartTimeLimit(r.node(), r.component());
     }
-    Step last = next instanceof Step.Done ? servers.waiting().orElse(next) : next;
+    RolloutStep last = next instanceof RolloutStep.Done ? servers.waiting().orElse(next) : next;
     return new Outcome(plan, rendering, last, decision.status());
   }
 
@@ -246,7 +251,7 @@ public final class NextStep {
         .distinct()
         .map(
             node -> {
-              NodeSight sight = snapshot.view().nodes().get(node);
+              NodeObservation sight = snapshot.view().nodes().get(node);
               return new Switchovers.Candidate(
                   node,
                   sight != null && (sight.seen() != null || sight.failures() > 0),

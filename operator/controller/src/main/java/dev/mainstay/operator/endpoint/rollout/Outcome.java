@@ -2,12 +2,12 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.service.ServiceOutcome;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Outcome(
     EndpointPlan plan,
     Rendering rendering,
-    Step step,
+    RolloutStep step,
     @Nullable SwitchoverStatus switchover,
     ServiceOutcome service) {
   private static final Duration AFTER_A_STEP = Duration.ofMillis(500);
@@ -33,7 +33,10 @@ public record Outcome(
 
   /** A result that does not concern the Service. */
   public Outcome(
-      EndpointPlan plan, Rendering rendering, Step step, @Nullable SwitchoverStatus switchover) {
+      EndpointPlan plan,
+      Rendering rendering,
+      RolloutStep step,
+      @Nullable SwitchoverStatus switchover) {
     this(plan, rendering, step, switchover, ServiceOutcome.OFF);
   }
 
@@ -42,25 +45,25 @@ public record Outcome(
   }
 
   /** The step of the data plane. When that is done, what the Service still waits for. */
-  public Step pending() {
-    if (!(step instanceof Step.Done)) {
+  public RolloutStep pending() {
+    if (!(step instanceof RolloutStep.Done)) {
       return step;
     }
     return switch (service.progress()) {
       case Verdict.Allow a -> step;
-      case Verdict.Hold h -> new Step.Wait(h.reason(), h.message());
-      case Verdict.Reject r -> new Step.Stop(r.reason(), r.message());
+      case Verdict.Hold h -> new RolloutStep.Wait(h.reason(), h.message());
+      case Verdict.Reject r -> new RolloutStep.Stop(r.reason(), r.message());
     };
   }
 
   /** Time until the next reconcile, unless an event triggers it earlier. */
-  public Duration pause(Snapshot snapshot) {
+  public Duration pause(EndpointFacts snapshot) {
     Duration pause =
         switch (pending()) {
-          case Step.Done d -> AT_REST;
-          case Step.Stop s -> WHILE_STOPPED;
-          case Step.Wait w when w.reason() == EndpointReason.SWITCHING_OVER -> AFTER_A_STEP;
-          case Step.Wait w -> WHILE_WAITING;
+          case RolloutStep.Done d -> AT_REST;
+          case RolloutStep.Stop s -> WHILE_STOPPED;
+          case RolloutStep.Wait w when w.reason() == EndpointReason.SWITCHING_OVER -> AFTER_A_STEP;
+          case RolloutStep.Wait w -> WHILE_WAITING;
           default -> AFTER_A_STEP;
         };
     // No event arrives when a doubt has lasted long enough to change the conditions.

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.endpoint.rollout;
 
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -19,7 +19,7 @@ public record PassLeases(
     int seconds,
     int retrySeconds,
     boolean planned)
-    implements Step.Other {
+    implements RolloutStep.Other {
   public PassLeases {
     pods = Map.copyOf(pods);
   }

@@ -2,14 +2,14 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRun;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,12 +43,12 @@ public interface Provider {
   }
 
   /** Whether it can do what the spec asks for. */
-  default Verdict mayServe(Snapshot snapshot) {
+  default Verdict mayServe(EndpointFacts snapshot) {
     return new Verdict.Allow();
   }
 
   /** By node, the configuration that its agent reads. */
-  Map<String, String> texts(Snapshot snapshot, EndpointPlan plan);
+  Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan);
 
   /** The DaemonSets that only this provider has. {@code texts}: of {@link #texts}. */
   default Map<Component, Workload> workloads(
@@ -61,14 +61,14 @@ public interface Provider {
    * addresses over before such a pod is replaced.
    */
   Map<Component, Set<String>> holding(
-      Snapshot snapshot, EndpointPlan plan, Map<String, String> texts);
+      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts);
 
   /**
    * A step that gives an address back to its clients, where the program does not do that by itself.
    * It comes before the steps of a roll-out.
    */
-  default Optional<Step> repair(
-      Snapshot snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+  default Optional<RolloutStep> repair(
+      EndpointFacts snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     return Optional.empty();
   }
 
@@ -76,7 +76,7 @@ public interface Provider {
    * Makes the old holder of a planned switchover give the addresses up, once the new one answers
    * for them. Empty if that needs no step.
    */
-  default Optional<Step> release(String endpoint, RolloutState state, SwitchoverRun run) {
+  default Optional<RolloutStep> release(String endpoint, RolloutState state, SwitchoverRun run) {
     return Optional.empty();
   }
 }

@@ -6,9 +6,9 @@ import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Peers;
 import dev.mainstay.operator.vrrp.rollout.PodReplacement;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,18 +41,18 @@ final class ProviderChange {
     return hasBegun(s) || !predecessor(s).isEmpty();
   }
 
-  static Optional<Step> next(RolloutState s) {
+  static Optional<RolloutStep> next(RolloutState s) {
     return hasBegun(s)
         ? agentRepaired(s)
             .or(() -> Peers.membersCurrent(s, node -> mayNotEndKeepalived(s, node)))
             .or(() -> Rollout.moreExist(s))
             .or(() -> predecessorEnded(s))
-            .or(() -> Rollout.moreRolled(s).filter(step -> !(step instanceof Step.HandOver)))
+            .or(() -> Rollout.moreRolled(s).filter(step -> !(step instanceof RolloutStep.HandOver)))
         : Optional.empty();
   }
 
   /** The change waits for every agent. A new template may be there to repair one that is out. */
-  private static Optional<Step> agentRepaired(RolloutState s) {
+  private static Optional<RolloutStep> agentRepaired(RolloutState s) {
     String wanted = s.wantedTemplates().getOrDefault(Component.VIP, "");
     return s.pods().stream()
         .filter(pod -> pod.component().equals(Component.VIP) && s.up(pod.node()))
@@ -65,13 +65,13 @@ final class ProviderChange {
    * When everything is ready, the pods of the provider that the resource had before give the
    * addresses up.
    */
-  static Optional<Step> predecessorEnded(RolloutState s) {
+  static Optional<RolloutStep> predecessorEnded(RolloutState s) {
     Set<Component> former = predecessor(s);
     return former.isEmpty() ? Optional.empty() : Optional.of(new EndPredecessor(former));
   }
 
   /** If both programs have an address, the former one gives it up at once. */
-  static Optional<Step> conflictEnded(RolloutState s) {
+  static Optional<RolloutStep> conflictEnded(RolloutState s) {
     return s.contested().isEmpty() || !hasBegun(s) ? Optional.empty() : predecessorEnded(s);
   }
 
@@ -92,7 +92,7 @@ final class ProviderChange {
    * A member that is down may go on running keepalived, and would take the address as soon as the
    * last one of the others stops. Without any holder there is nothing to lose.
    */
-  static Optional<Step> mayNotEndKeepalived(RolloutState s, String node) {
+  static Optional<RolloutStep> mayNotEndKeepalived(RolloutState s, String node) {
     return endsKeepalived(s, node) && !s.holders().isEmpty()
         ? Peers.silent(s)
             .map(
@@ -110,7 +110,7 @@ final class ProviderChange {
    * A configuration for kube-vip names no peers and starts nothing. So a node that joins gets it at
    * once, and its agent knows the address when its kube-vip has the Lease.
    */
-  static Optional<Step> joinersTold(RolloutState s) {
+  static Optional<RolloutStep> joinersTold(RolloutState s) {
     boolean keepalived =
         NodeConfig.any(s.nodeConfigs().values(), NodeConfig::runsVrrp) || returns(s);
     return s.more().isEmpty() || s.nodeConfigs().isEmpty() || keepalived

@@ -4,9 +4,9 @@ import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.Adoption;
 import dev.mainstay.operator.vrrp.rollout.EarlyJoins;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
 import dev.mainstay.operator.vrrp.rollout.VrrpRollout;
 import dev.mainstay.operator.vrrp.rollout.WritesWhileContested;
 import java.util.List;
@@ -26,7 +26,7 @@ public final class Rollout {
   private Rollout() {}
 
   /** Returns the first step of the list that is due. */
-  public static Step next(RolloutState state) {
+  public static RolloutStep next(RolloutState state) {
     return first(
         state,
         List.of(
@@ -60,7 +60,7 @@ public final class Rollout {
    * Starts agents while no agent reports. The holders are unknown then, so no existing pod is
    * replaced if a keepalived may be running somewhere.
    */
-  public static Step agents(RolloutState state) {
+  public static RolloutStep agents(RolloutState state) {
     boolean used =
         !state.holders().isEmpty()
             || state.nodeConfigs().keySet().stream()
@@ -74,10 +74,10 @@ public final class Rollout {
                 s -> HaproxyRollout.next(s, Component.VIP)));
   }
 
-  private static Step first(
-      RolloutState state, List<Function<RolloutState, Optional<Step>>> questions) {
+  private static RolloutStep first(
+      RolloutState state, List<Function<RolloutState, Optional<RolloutStep>>> questions) {
     for (var question : questions) {
-      Optional<Step> step = question.apply(state);
+      Optional<RolloutStep> step = question.apply(state);
       if (step.isPresent()) {
         return step.get();
       }
@@ -89,7 +89,7 @@ public final class Rollout {
    * Further components follow when every agent knows what it has to watch, and no keepalived has an
    * address any more.
    */
-  static Optional<Step> moreExist(RolloutState s) {
+  static Optional<RolloutStep> moreExist(RolloutState s) {
     boolean known =
         !s.holds(Component.VIP)
             && s.wantedConfigs().keySet().stream()
@@ -105,19 +105,19 @@ public final class Rollout {
   }
 
   /** Such a component would keep an address that is no longer wanted, or that another one has. */
-  private static Optional<Step> moreRemoved(RolloutState s) {
+  private static Optional<RolloutStep> moreRemoved(RolloutState s) {
     return s.wantedConfigs().isEmpty()
         ? Optional.empty()
         : s.templates().keySet().stream()
             .filter(c -> c.further() && !s.holds(c))
             .sorted()
             .findFirst()
-            .map(Step.Remove::new);
+            .map(RolloutStep.Remove::new);
   }
 
   /** A hand-over comes last, because only a node with all its newest pods can be the target. */
-  static Optional<Step> moreRolled(RolloutState s) {
-    List<Step> steps =
+  static Optional<RolloutStep> moreRolled(RolloutState s) {
+    List<RolloutStep> steps =
         s.more().stream()
             .filter(component -> s.templates().containsKey(component))
             .flatMap(component -> HaproxyRollout.next(s, component).stream())

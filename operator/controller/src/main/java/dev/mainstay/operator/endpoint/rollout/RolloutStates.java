@@ -1,16 +1,16 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.facts.PodFacts;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -26,19 +26,19 @@ import java.util.stream.Stream;
 
 /** Makes a {@link RolloutState} from the snapshot. */
 final class RolloutStates {
-  private final Snapshot snapshot;
+  private final EndpointFacts snapshot;
   private final Map<Component, String> templates;
   private final Rendering rendering;
-  private final Fitness fitness;
+  private final RolloutReadiness fitness;
   private final Map<Component, Set<String>> holding;
   private final Holders served;
   private final Holders movable;
 
   RolloutStates(
-      Snapshot snapshot,
+      EndpointFacts snapshot,
       Map<Component, String> templates,
       Rendering rendering,
-      Fitness fitness,
+      RolloutReadiness fitness,
       Map<Component, Set<String>> holding,
       NetworkFaults faults) {
     this.served = faults.served(snapshot.holders());
@@ -65,7 +65,7 @@ final class RolloutStates {
         templates,
         damaged,
         // A new address has no holder before its configuration is written.
-        movable.doubt(snapshot::isConfigured).map(Line::message).orElse(""),
+        movable.doubt(snapshot::isConfigured).map(ConditionResult::message).orElse(""),
         movable.contested(),
         owned(),
         rendering.nodes());
@@ -146,7 +146,7 @@ final class RolloutStates {
   }
 
   private RolloutState.Node node(String name, Node node, List<RolloutState.Pod> pods) {
-    NodeSight sight = snapshot.view().nodes().get(name);
+    NodeObservation sight = snapshot.view().nodes().get(name);
     Optional<NodeReport.Config> config =
         Optional.ofNullable(sight).flatMap(s -> s.fresh(snapshot.now())).map(NodeReport::config);
     Set<Component> overdue = new TreeSet<>();
@@ -188,7 +188,7 @@ final class RolloutStates {
                   component,
                   node,
                   pod.getMetadata().getName(),
-                  Fitness.template(pod),
+                  RolloutReadiness.template(pod),
                   start.isPresent(),
                   start.isPresent() && doubt.isEmpty(),
                   pod.getMetadata().getDeletionTimestamp() != null,

@@ -2,12 +2,12 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record ServerListUpdate(
     ServerList stored, ServerList wanted, Map<String, NodeReport> reports) {
   /** {@code wanted}: empty if nothing is to be written. */
-  public static ServerListUpdate of(Snapshot snapshot, ServerList wanted) {
+  public static ServerListUpdate of(EndpointFacts snapshot, ServerList wanted) {
     Map<String, NodeReport> reports = snapshot.reports();
     reports.keySet().removeIf(node -> !snapshot.ready(node));
     ServerList stored = ServerList.stored(snapshot.name(), snapshot.configMaps());
@@ -39,7 +39,7 @@ public record ServerListUpdate(
     return !stored.equals(wanted) && pods.stream().noneMatch(LbDaemonSet::followsServerList);
   }
 
-  Optional<Step> write() {
+  Optional<RolloutStep> write() {
     if (wanted.servers().isEmpty() || wanted.equals(stored)) {
       return Optional.empty();
     }
@@ -91,10 +91,10 @@ public record ServerListUpdate(
   }
 
   /** What is still to happen when the rollout has nothing else to do. */
-  Optional<Step> waiting() {
+  Optional<RolloutStep> waiting() {
     if (!late().isEmpty()) {
       return Optional.of(
-          new Step.Wait(
+          new RolloutStep.Wait(
               EndpointReason.WAITING_FOR_LOAD_BALANCERS,
               ("HAProxy of node %s has not loaded the list of API servers yet. If this persists,"
                       + " check the node's kubelet, which delivers it, and HAProxy's log.")
@@ -105,7 +105,7 @@ public record ServerListUpdate(
         .findFirst()
         .map(
             kept ->
-                new Step.Wait(
+                new RolloutStep.Wait(
                     EndpointReason.LAST_BACKEND,
                     ("HAProxy keeps the API server of %s at %s until another one passes its health"
                             + " check. If this persists, check that the API servers of %s answer"

@@ -7,7 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Candidate;
 import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.vrrp.rollout.Step.Cause;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

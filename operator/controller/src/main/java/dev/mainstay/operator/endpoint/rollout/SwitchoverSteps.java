@@ -6,10 +6,10 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.Peers;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Cause;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Cause;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -32,21 +32,21 @@ public final class SwitchoverSteps {
    *
    * @param release as {@link Provider#release}
    */
-  public static Step next(
+  public static RolloutStep next(
       RolloutState s,
       Switchovers.Decision decision,
-      Step rollout,
-      Function<SwitchoverRun, Optional<Step>> release) {
-    boolean waits = rollout instanceof Step.HandOver || rollout instanceof Step.Done;
+      RolloutStep rollout,
+      Function<SwitchoverRun, Optional<RolloutStep>> release) {
+    boolean waits = rollout instanceof RolloutStep.HandOver || rollout instanceof RolloutStep.Done;
     return decision
         .run()
         .map(run -> decision.recorded() ? next(s, run, release) : unrecorded(run))
         .orElseGet(() -> waits ? decision.blocked().orElse(rollout) : rollout);
   }
 
-  private static Step unrecorded(SwitchoverRun run) {
+  private static RolloutStep unrecorded(SwitchoverRun run) {
     return run.endedAt() == null
-        ? new Step.HandOver(String.join(", ", run.from()), Cause.of(run.cause()))
+        ? new RolloutStep.HandOver(String.join(", ", run.from()), Cause.of(run.cause()))
         : new Wait(
             EndpointReason.SWITCHING_OVER,
             "The switchover of virtual IP %s to %s has ended."
@@ -57,13 +57,13 @@ public final class SwitchoverSteps {
    * The next step of this run. It may be a Wait, because {@link SwitchoverEnd} limits the time of
    * the run.
    */
-  private static Step next(
-      RolloutState s, SwitchoverRun run, Function<SwitchoverRun, Optional<Step>> release) {
+  private static RolloutStep next(
+      RolloutState s, SwitchoverRun run, Function<SwitchoverRun, Optional<RolloutStep>> release) {
     for (String holder : run.from()) {
       String written = s.nodeConfigs().get(holder);
       if (written != null) {
         String giving = SwitchoverText.giving(written, IpAddress.parseAll(run.addresses()));
-        Optional<Step> step =
+        Optional<RolloutStep> step =
             giving.equals(written)
                 ? Peers.unconfirmed(s, holder).or(() -> notLowered(s, holder))
                 : Optional.of(new WriteConfig(holder, giving));
@@ -77,7 +77,7 @@ public final class SwitchoverSteps {
     if (!taking.equals(written)) {
       return new WriteConfig(run.to(), taking);
     }
-    Optional<Step> released = release.apply(run);
+    Optional<RolloutStep> released = release.apply(run);
     if (released.isPresent()) {
       return released.get();
     }
@@ -96,7 +96,7 @@ public final class SwitchoverSteps {
    * that is not Ready may never read the new text. The target would then announce the address
    * without getting it, and other hosts would send their packets to the target.
    */
-  private static Optional<Step> notLowered(RolloutState s, String holder) {
+  private static Optional<RolloutStep> notLowered(RolloutState s, String holder) {
     String written = s.nodeConfigs().getOrDefault(holder, "");
     boolean lowered = !SwitchoverText.settled(written).equals(written);
     boolean selected = s.nodes().containsKey(holder); // agents of unselected nodes are not asked

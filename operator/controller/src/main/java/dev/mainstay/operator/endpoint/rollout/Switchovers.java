@@ -8,8 +8,8 @@ import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Cause;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -45,7 +45,7 @@ public final class Switchovers {
       Instant now,
       Optional<String> asked,
       @Nullable SwitchoverStatus previous,
-      Optional<Step.HandOver> handOver,
+      Optional<RolloutStep.HandOver> handOver,
       Map<IpAddress, Optional<String>> holders,
       List<Candidate> candidates,
       Drain drain) {
@@ -124,12 +124,12 @@ public final class Switchovers {
       @Nullable SwitchoverStatus status,
       Optional<SwitchoverRun> run,
       boolean recorded,
-      Optional<Step> blocked) {
+      Optional<RolloutStep> blocked) {
     private static Decision begin(SwitchoverStatus status, SwitchoverRun run) {
       return new Decision(status, Optional.of(run), false, Optional.empty());
     }
 
-    private static Decision none(@Nullable SwitchoverStatus status, Optional<Step> blocked) {
+    private static Decision none(@Nullable SwitchoverStatus status, Optional<RolloutStep> blocked) {
       return new Decision(status, Optional.empty(), false, blocked);
     }
   }
@@ -174,7 +174,7 @@ public final class Switchovers {
 
   private static Decision ownReasons(
       Input in, @Nullable SwitchoverRequest request, @Nullable SwitchoverRun last) {
-    Optional<Step.HandOver> due =
+    Optional<RolloutStep.HandOver> due =
         handOverOf(in, c -> in.isReleased(c.node()))
             .or(in::handOver)
             .or(() -> handOverOf(in, in::drains));
@@ -192,7 +192,8 @@ public final class Switchovers {
               + " mainstay.dev/switchover=<node>."
               + (cause == Cause.CORDONED ? " Or uncordon " + from + "." : "");
       return Decision.none(
-          status(request, last), Optional.of(new Step.Stop(EndpointReason.SWITCHOVER_FAILED, why)));
+          status(request, last),
+          Optional.of(new RolloutStep.Stop(EndpointReason.SWITCHOVER_FAILED, why)));
     }
     List<Candidate> reachable = reachable(in, from);
     boolean noneIsCurrent = reachable.stream().noneMatch(Candidate::current);
@@ -208,7 +209,7 @@ public final class Switchovers {
       return Decision.none(
           status(request, last),
           Optional.of(
-              new Step.Wait(
+              new RolloutStep.Wait(
                   EndpointReason.WAITING_FOR_HOLDER,
                   "Node %s has to hand its virtual IP over (%s), but %s."
                       .formatted(
@@ -238,13 +239,13 @@ public final class Switchovers {
     return from.equals(holder(in, address)) && !to.offline().contains(address);
   }
 
-  private static Optional<Step.HandOver> handOverOf(Input in, Predicate<Candidate> leaves) {
+  private static Optional<RolloutStep.HandOver> handOverOf(Input in, Predicate<Candidate> leaves) {
     return in.candidates().stream()
         .filter(leaves)
         .map(Candidate::node)
         .filter(node -> in.holders().containsValue(Optional.of(node)))
         .findFirst()
-        .map(node -> new Step.HandOver(node, Cause.CORDONED));
+        .map(node -> new RolloutStep.HandOver(node, Cause.CORDONED));
   }
 
   private static boolean failedLately(Input in, SwitchoverRun last, String from, Cause cause) {

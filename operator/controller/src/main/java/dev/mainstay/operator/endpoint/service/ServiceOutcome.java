@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.service;
 
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.status.Verdict;
 import java.util.Set;
 
@@ -12,7 +12,7 @@ import java.util.Set;
  * @param line the condition ServiceUsesEndpoint
  * @param inUse whether pods may still be sent to a virtual IP that the endpoint wants to give up
  */
-public record ServiceOutcome(Line line, boolean inUse) {
+public record ServiceOutcome(ConditionResult line, boolean inUse) {
   public static final ServiceOutcome OFF = new ServiceOutcome(ServiceTexts.NOT_REQUESTED, false);
 
   private static final Set<EndpointReason> AS_WANTED =
@@ -34,7 +34,7 @@ public record ServiceOutcome(Line line, boolean inUse) {
   }
 
   private boolean asWanted() {
-    return line.truth() != Truth.FALSE || AS_WANTED.contains(line.reason());
+    return line.truth() != ConditionStatus.FALSE || AS_WANTED.contains(line.reason());
   }
 
   /** No virtual IP is taken away while pods are sent to it. */

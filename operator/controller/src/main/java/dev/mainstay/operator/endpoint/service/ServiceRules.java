@@ -6,7 +6,7 @@ import dev.mainstay.operator.endpoint.service.ServiceWrite.ForgetPort;
 import dev.mainstay.operator.endpoint.service.ServiceWrite.KeepPort;
 import dev.mainstay.operator.endpoint.service.ServiceWrite.Lead;
 import dev.mainstay.operator.endpoint.service.ServiceWrite.Mark;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ServiceRules {
   public record History(Duration labelled, Optional<Duration> sinceMark, boolean overwritten) {}
 
   /** {@code writes} in their order; {@code line}: the condition once they are done. */
-  public record Decision(List<ServiceWrite> writes, Line line) {}
+  public record Decision(List<ServiceWrite> writes, ConditionResult line) {}
 
   /** {@code endpoints}: where the Endpoints object leads. */
   public static Decision next(
@@ -51,7 +51,7 @@ public final class ServiceRules {
           is.main().belongsTo(wish.name()) || writes.stream().anyMatch(Lead.class::isInstance);
       return new Decision(writes, ours ? ServiceTexts.handedBack() : ServiceTexts.NOT_REQUESTED);
     }
-    Optional<Line> refusal = wish.refusal();
+    Optional<ConditionResult> refusal = wish.refusal();
     if (refusal.isPresent()) {
       return new Decision(handBack(wish, is, endpoints), refusal.get());
     }

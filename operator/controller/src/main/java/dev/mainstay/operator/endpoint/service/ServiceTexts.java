@@ -1,13 +1,13 @@
 package dev.mainstay.operator.endpoint.service;
 
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 
 /** The states of the condition ServiceUsesEndpoint. */
 public final class ServiceTexts {
-  public static final Line NOT_REQUESTED =
+  public static final ConditionResult NOT_REQUESTED =
       no(
           EndpointReason.NOT_REQUESTED,
           "spec.kubernetesService is not VirtualIP, so Service default/kubernetes is left to the API"
@@ -20,35 +20,35 @@ public final class ServiceTexts {
 
   private ServiceTexts() {}
 
-  static Line leads(Destination virtualIp) {
-    return new Line(
-        Truth.TRUE,
+  static ConditionResult leads(Destination virtualIp) {
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EndpointReason.SERVICE_LEADS_TO_VIRTUAL_IP,
         "Service default/kubernetes points to %s.".formatted(virtualIp.text()));
   }
 
-  static Line checking() {
+  static ConditionResult checking() {
     return no(
         EndpointReason.CHECKING_SERVICE,
         "Waiting %d s to see whether an API server still writes EndpointSlice default/kubernetes."
             .formatted(ServiceRules.QUIET.toSeconds()));
   }
 
-  static Line awaitsAnswer(Destination virtualIp) {
+  static ConditionResult awaitsAnswer(Destination virtualIp) {
     return no(
         EndpointReason.CHECKING_SERVICE,
         "Service default/kubernetes gets %s as soon as that address answers."
             .formatted(virtualIp.text()));
   }
 
-  static Line handedBack() {
+  static ConditionResult handedBack() {
     return no(
         EndpointReason.SERVICE_HANDED_BACK,
         "Service default/kubernetes points to the API servers again, but none of them writes it."
             + " Remove %s from them; %s".formatted(FLAG, GUIDE));
   }
 
-  static Line overwritten(String name) {
+  static ConditionResult overwritten(String name) {
     return no(
         EndpointReason.API_SERVER_WRITES_SERVICE,
         asks(name)
@@ -57,7 +57,7 @@ public final class ServiceTexts {
                 .formatted(FLAG, GUIDE));
   }
 
-  static Line taken(String name, String oldest) {
+  static ConditionResult taken(String name, String oldest) {
     return no(
         EndpointReason.SERVICE_TAKEN,
         asks(name)
@@ -67,7 +67,7 @@ public final class ServiceTexts {
   }
 
   /** {@code service}: the family of the Service, of which the spec has no address. */
-  static Line otherFamily(String name, Family service) {
+  static ConditionResult otherFamily(String name, Family service) {
     boolean ipv6 = service == Family.IPV6;
     return no(
         ipv6 ? EndpointReason.SERVICE_NOT_IPV4 : EndpointReason.SERVICE_NOT_IPV6,
@@ -77,7 +77,7 @@ public final class ServiceTexts {
                 .formatted(ipv6 ? "IPv6" : "IPv4"));
   }
 
-  static Line operatorNeedsService(String name, int operatorPort, int apiPort) {
+  static ConditionResult operatorNeedsService(String name, int operatorPort, int apiPort) {
     return no(
         EndpointReason.OPERATOR_NEEDS_SERVICE,
         asks(name)
@@ -90,7 +90,7 @@ public final class ServiceTexts {
   }
 
   /** The operator lacks the rights. */
-  public static Line forbidden(String name) {
+  public static ConditionResult forbidden(String name) {
     return no(
         EndpointReason.SERVICE_WRITE_FORBIDDEN,
         "ControlPlaneEndpoint %s: the operator may not write the Endpoints and EndpointSlices of"
@@ -102,7 +102,7 @@ public final class ServiceTexts {
   }
 
   /** A request failed for another reason than missing rights. */
-  public static Line failed(String name, String error) {
+  public static ConditionResult failed(String name, String error) {
     return no(
         EndpointReason.RECONCILE_FAILED,
         ("ControlPlaneEndpoint %s: Service default/kubernetes was not updated: %s. The"
@@ -111,7 +111,7 @@ public final class ServiceTexts {
   }
 
   /** A write is due, but the resource is paused. */
-  public static Line paused() {
+  public static ConditionResult paused() {
     return no(
         EndpointReason.PAUSED_BY_USER,
         "spec.paused is true, so Service default/kubernetes is not changed. Set it to"
@@ -122,7 +122,7 @@ public final class ServiceTexts {
     return "ControlPlaneEndpoint %s: spec.kubernetesService is VirtualIP, but ".formatted(name);
   }
 
-  private static Line no(EndpointReason reason, String message) {
-    return new Line(Truth.FALSE, reason, message);
+  private static ConditionResult no(EndpointReason reason, String message) {
+    return new ConditionResult(ConditionStatus.FALSE, reason, message);
   }
 }

@@ -1,10 +1,10 @@
 package dev.mainstay.operator.endpoint.service;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import java.util.Set;
 public record ServiceWish(
     String name,
     boolean wanted,
-    Optional<Line> refusal,
+    Optional<ConditionResult> refusal,
     Destination virtualIp,
     boolean answers,
     Destination apiServers,
@@ -37,11 +37,11 @@ public record ServiceWish(
    * @param operatorPort port on which the operator's replicas look for API servers
    */
   public static ServiceWish of(
-      Snapshot snapshot, Family family, boolean removing, String oldest, int operatorPort) {
+      EndpointFacts snapshot, Family family, boolean removing, String oldest, int operatorPort) {
     List<IpAddress> first =
         snapshot.addresses().stream().filter(a -> a.family() == family).limit(1).toList();
     int apiPort = snapshot.cluster().apiPort();
-    Optional<Line> refusal = Optional.empty();
+    Optional<ConditionResult> refusal = Optional.empty();
     if (!oldest.equals(snapshot.name())) {
       refusal = Optional.of(ServiceTexts.taken(snapshot.name(), oldest));
     } else if (first.isEmpty()) {
@@ -61,7 +61,7 @@ public record ServiceWish(
         removing ? List.of() : snapshot.addresses());
   }
 
-  private static boolean answers(Snapshot snapshot, IpAddress address) {
+  private static boolean answers(EndpointFacts snapshot, IpAddress address) {
     if (!snapshot.isConfigured(address) || snapshot.backendsUp() == 0) {
       return false;
     }

@@ -8,12 +8,12 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The two conditions about backups. A resource without spec.backup has neither. */
-public record BackupConditions(Line current, Line restorable, List<Warning> warnings) {
+public record BackupConditions(
+    ConditionResult current, ConditionResult restorable, List<Warning> warnings) {
   private static final Duration GRACE = Duration.ofMinutes(10);
   private static final Duration PROOF_LASTS = Duration.ofDays(1);
   private static final List<EtcdReason> OF_THE_PROOF =
@@ -38,7 +39,7 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
     if (external == null && layout.rancher()) {
       String program = layout == Layout.K3S ? "k3s" : "rke2";
       return refused(
-          Truth.UNKNOWN,
+          ConditionStatus.UNKNOWN,
           EtcdReason.OWN_SNAPSHOTS,
           ("%1$s takes snapshots itself, and Mainstay takes none. See them with: %1$s etcd-snapshot"
                   + " ls. Set etcd-snapshot-schedule-cron in %2$s. Then remove spec.backup.")
@@ -46,30 +47,33 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
     }
     if (settings == null) {
       return refused(
-          Truth.FALSE,
+          ConditionStatus.FALSE,
           EtcdReason.NOT_ALLOWED,
           "spec.backup is set, but the chart does not allow backups. Set its value backup.enabled to true.");
     }
     if (external != null && !settings.etcdSecrets().contains(external.secretRef().name())) {
       return refused(
-          Truth.FALSE,
+          ConditionStatus.FALSE,
           EtcdReason.NOT_ALLOWED,
           "spec.external.secretRef names the Secret %s. Add it to the chart's value etcd.secrets."
               .formatted(external.secretRef().name()));
     }
     return external != null && settings.etcdImage().isEmpty()
         ? refused(
-            Truth.FALSE,
+            ConditionStatus.FALSE,
             EtcdReason.NOT_ALLOWED,
             "An external etcd needs an image with its tools. Set the chart's value backup.image to"
                 + " an image of etcd with the members' minor version.")
         : Optional.empty();
   }
 
-  private static Optional<BackupConditions> refused(Truth truth, EtcdReason reason, String why) {
+  private static Optional<BackupConditions> refused(
+      ConditionStatus truth, EtcdReason reason, String why) {
     return Optional.of(
         new BackupConditions(
-            new Line(truth, reason, why), new Line(Truth.UNKNOWN, reason, why), List.of()));
+            new ConditionResult(truth, reason, why),
+            new ConditionResult(ConditionStatus.UNKNOWN, reason, why),
+            List.of()));
   }
 
   /** The messages have no ages, so that they stay the same while nothing happens. */
@@ -104,9 +108,9 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
     return warnings;
   }
 
-  private static Line append(Line line, String notes) {
+  private static ConditionResult append(ConditionResult line, String notes) {
     String start = Excerpt.cut(line.message(), ConditionSet.MAX_MESSAGE - notes.length());
-    return new Line(line.truth(), line.reason(), start + notes);
+    return new ConditionResult(line.truth(), line.reason(), start + notes);
   }
 
   private static Warning unreachable(BackupPlanner plan, Backup last) {
@@ -127,18 +131,19 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
             .formatted(last.node(), other));
   }
 
-  private static Line current(BackupPlanner plan) {
+  private static ConditionResult current(BackupPlanner plan) {
     BackupStatus status = plan.status();
     Backup last = status.last();
     Failure failure = status.failure();
     String newest = last == null ? "There is no verified backup yet." : describe(last);
     if (failure != null) {
-      return new Line(Truth.FALSE, reason(failure), failure.message() + " " + newest);
+      return new ConditionResult(
+          ConditionStatus.FALSE, reason(failure), failure.message() + " " + newest);
     }
     String waiting =
         plan.obstacle().map(why -> " Backups are suspended because " + why + ".").orElse("");
     if (last == null) {
-      return new Line(Truth.UNKNOWN, EtcdReason.NEVER_RUN, newest + waiting);
+      return new ConditionResult(ConditionStatus.UNKNOWN, EtcdReason.NEVER_RUN, newest + waiting);
     }
     Duration allowed = Duration.ofMinutes(2L * plan.spec().intervalMinutes()).plus(GRACE);
     if (Times.passed(last.time(), allowed, plan.now())) {
@@ -149,7 +154,7 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
                   ? " While a voter is missing, backups run only once an hour. Bring the voter"
                       + " back."
                   : " If no new backup follows within minutes, check the clocks of the nodes.";
-      return new Line(Truth.FALSE, EtcdReason.OVERDUE, newest + cause);
+      return new ConditionResult(ConditionStatus.FALSE, EtcdReason.OVERDUE, newest + cause);
     }
     // A short history leaves it True, because scripts wait for that after they request a backup.
     EtcdReason reason =
@@ -157,8 +162,11 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
             ? EtcdReason.SUCCEEDED
             : EtcdReason.HISTORY_SHORTENED;
     return offsiteProblem(plan)
-        .map(why -> new Line(Truth.FALSE, EtcdReason.OFFSITE_FAILED, why + " " + newest))
-        .orElse(new Line(Truth.TRUE, reason, newest + nodeProblem(status)));
+        .map(
+            why ->
+                new ConditionResult(
+                    ConditionStatus.FALSE, EtcdReason.OFFSITE_FAILED, why + " " + newest))
+        .orElse(new ConditionResult(ConditionStatus.TRUE, reason, newest + nodeProblem(status)));
   }
 
   private static Optional<String> offsiteProblem(BackupPlanner plan) {
@@ -181,15 +189,15 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
     return "";
   }
 
-  private static Line restorable(BackupStatus status, Instant now) {
+  private static ConditionResult restorable(BackupStatus status, Instant now) {
     Failure failure = status.failure();
     if (failure != null && OF_THE_PROOF.contains(reason(failure))) {
-      return new Line(Truth.FALSE, reason(failure), failure.message());
+      return new ConditionResult(ConditionStatus.FALSE, reason(failure), failure.message());
     }
     Comparison comparison = status.comparison();
     if (comparison != null && comparison.differing() != null) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EtcdReason.MEMBERS_DIFFER,
           ("The members %s had different data at the same revision, so one may be corrupt. Copy the"
                   + " older backups to a safe place, and see docs/alerts.md#mainstayetcdcorrupt.")
@@ -197,17 +205,18 @@ public record BackupConditions(Line current, Line restorable, List<Warning> warn
     }
     Backup last = status.last();
     if (last == null) {
-      return new Line(Truth.UNKNOWN, EtcdReason.NOT_PROVEN_YET, "No test restore has run yet.");
+      return new ConditionResult(
+          ConditionStatus.UNKNOWN, EtcdReason.NOT_PROVEN_YET, "No test restore has run yet.");
     }
     String proof =
         "%s passed a test restore in %d ms. It has the %d keys of the live cluster, and the %d values that were compared are the same."
             .formatted(last.name(), last.restoreMillis(), last.keys(), last.keysCompared());
     return Times.passed(last.time(), PROOF_LASTS.plus(GRACE), now)
-        ? new Line(
-            Truth.UNKNOWN,
+        ? new ConditionResult(
+            ConditionStatus.UNKNOWN,
             EtcdReason.PROOF_STALE,
             "No backup has been verified for a day. See BackupCurrent.")
-        : new Line(Truth.TRUE, EtcdReason.PROVEN, proof);
+        : new ConditionResult(ConditionStatus.TRUE, EtcdReason.PROVEN, proof);
   }
 
   private static String describe(Backup last) {

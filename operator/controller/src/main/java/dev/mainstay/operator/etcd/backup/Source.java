@@ -7,8 +7,8 @@ import dev.mainstay.operator.etcd.client.Latency;
 import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.Shell;
-import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Hosts;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.Excerpt;
 import java.net.URI;
@@ -36,13 +36,13 @@ public record Source(
   static List<Source> of(EtcdTopologySpec spec, EtcdObservation seen) {
     TopologyView view = seen.view();
     return view.findings().stream()
-        .filter(f -> f.vote() == Finding.Vote.PARTICIPATING && view.lag(f) == RaftLag.Current)
+        .filter(f -> f.vote() == MemberResult.Vote.PARTICIPATING && view.lag(f) == RaftLag.Current)
         .flatMap(f -> url(spec, seen, f).map(url -> of(view, f, url)).stream())
         .sorted(Comparator.comparing(Source::leader).thenComparing(Source::member))
         .toList();
   }
 
-  private static Source of(TopologyView view, Finding finding, String url) {
+  private static Source of(TopologyView view, MemberResult finding, String url) {
     return new Source(
         Excerpt.cut(finding.title(), 253),
         finding.node(),
@@ -54,7 +54,7 @@ public record Source(
 
   /** Prefers an address at which the member has just shown a certificate that fits. */
   private static Optional<String> url(
-      EtcdTopologySpec spec, EtcdObservation seen, Finding finding) {
+      EtcdTopologySpec spec, EtcdObservation seen, MemberResult finding) {
     return seen.answers().stream()
         .filter(a -> a.memberId() == finding.member().id() && !Hosts.isLoopback(a.host()))
         .flatMap(a -> url(spec, a.host()).stream())

@@ -8,11 +8,11 @@ import dev.mainstay.operator.etcd.drain.DrainPlan.MoveLeader;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Notice;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Release;
 import dev.mainstay.operator.etcd.drain.Timers.Kind;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.DrainSafety;
 import dev.mainstay.operator.etcd.safety.Successors;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,7 +93,7 @@ public final class DrainPlanner {
       report.permitTaken(name, taken.node());
     } else if (safety.of(name).reason() == EtcdReason.NODE_CORDONED && facts.nodeIsBack()) {
       report.checking(name);
-    } else if (safety.of(name).safe() != Truth.TRUE) {
+    } else if (safety.of(name).safe() != ConditionStatus.TRUE) {
       report.unsafe(name);
     } else if (!probed || facts.before().permit() != null) {
       report.checking(name);
@@ -156,7 +156,7 @@ public final class DrainPlanner {
   /** Takes two rounds, because one may have met the moment in which the node went off. */
   private boolean neededAgain(String node) {
     DrainSafety.OfNode judged = safety.of(node);
-    return judged.safe() == Truth.FALSE
+    return judged.safe() == ConditionStatus.FALSE
         && judged.reason() != EtcdReason.SETTLING
         && safety.isAfter(timers.run(Kind.UNSAFE, node));
   }
@@ -204,7 +204,8 @@ public final class DrainPlanner {
       timers.run(Kind.GRANTED, node);
     }
     DrainSafety.OfNode judged = safety.of(node);
-    return judged.safe() == Truth.TRUE || (watched && judged.reason() == EtcdReason.SETTLING);
+    return judged.safe() == ConditionStatus.TRUE
+        || (watched && judged.reason() == EtcdReason.SETTLING);
   }
 
   private boolean leads(String node) {
@@ -228,7 +229,7 @@ public final class DrainPlanner {
   }
 
   private void askLeaderToMove(String node) {
-    Optional<Finding> next = successor(node);
+    Optional<MemberResult> next = successor(node);
     if (next.isPresent() && timers.due(Kind.LEADER_ASKED, node, MOVE_AGAIN)) {
       changes.add(
           new MoveLeader(node, safety.view().latest().leaderId(), next.get().member().id()));
@@ -236,17 +237,17 @@ public final class DrainPlanner {
   }
 
   /** Prefers a member that is not slow, and will not have to hand over again soon. */
-  private Optional<Finding> successor(String leaving) {
+  private Optional<MemberResult> successor(String leaving) {
     Set<String> gone = DrainFacts.gone(facts.before(), facts.nodes());
     List<String> queue = oldestDrainFirst().reversed().stream().map(GuardedNode::name).toList();
     return safety.view().latest().findings().stream()
         .filter(f -> Successors.forDrain(f, safety.view()))
         .filter(f -> !f.title().equals(leaving) && !gone.contains(f.title()))
         .min(
-            Comparator.comparing((Finding f) -> safety.view().disks().isSlow(f.member().id()))
+            Comparator.comparing((MemberResult f) -> safety.view().disks().isSlow(f.member().id()))
                 .thenComparingInt(f -> queue.indexOf(f.title()))
                 .thenComparing(f -> safety.view().cordons().nodes().contains(f.title()))
-                .thenComparing(Finding::title));
+                .thenComparing(MemberResult::title));
   }
 
   private void releaseBroken(GuardedNode node) {

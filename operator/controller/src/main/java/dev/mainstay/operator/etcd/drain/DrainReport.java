@@ -8,7 +8,7 @@ import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
 import dev.mainstay.api.v1alpha1.GuardStatus.Waiting;
 import dev.mainstay.operator.etcd.drain.DrainFacts.MoveError;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Notice;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.DrainSafety;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
@@ -86,7 +86,7 @@ public final class DrainReport {
         "%s has the permit until it is back and uncordoned.".formatted(holder));
   }
 
-  void movingLeader(String node, Optional<Finding> next) {
+  void movingLeader(String node, Optional<MemberResult> next) {
     MoveError error = facts.moveError();
     waits(
         node,

@@ -8,10 +8,10 @@ import dev.mainstay.operator.etcd.drain.DrainPlan.DeletePod;
 import dev.mainstay.operator.etcd.drain.DrainPlan.RemoveObjects;
 import dev.mainstay.operator.etcd.drain.NodeGuard.PodState;
 import dev.mainstay.operator.etcd.drain.Timers.Kind;
-import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Hosts;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.Disruptions;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,8 @@ record GuardUpkeep(DrainFacts facts, Timers timers) {
 
   /** Where the answer is never known, a guard would hold every drain for ever. */
   private boolean known() {
-    return facts.safety().nodes().values().stream().noneMatch(node -> node.safe() == Truth.UNKNOWN);
+    return facts.safety().nodes().values().stream()
+        .noneMatch(node -> node.safe() == ConditionStatus.UNKNOWN);
   }
 
   List<Change> changes(List<GuardedNode> nodes) {
@@ -113,7 +114,7 @@ record GuardUpkeep(DrainFacts facts, Timers timers) {
             .filter(gone -> !gone.bootID().equals(node.state().bootId()))
             .isPresent()
         && facts.safety().observed()
-        && facts.safety().members(node.name()).stream().allMatch(Finding::good);
+        && facts.safety().members(node.name()).stream().allMatch(MemberResult::good);
   }
 
   private static List<Change> repair(GuardedNode node) {

@@ -13,14 +13,14 @@ import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdProber;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.recovery.Recovery;
 import dev.mainstay.operator.etcd.recovery.RecoveryFile;
 import dev.mainstay.operator.etcd.repair.Recommender;
 import dev.mainstay.operator.etcd.repair.RepairMemory;
 import dev.mainstay.operator.etcd.repair.SlowMember;
-import dev.mainstay.operator.etcd.repair.io.CureCalls;
-import dev.mainstay.operator.etcd.repair.io.CureRunner;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryCalls;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryRunner;
 import dev.mainstay.operator.etcd.repair.io.RepairClient.Rounds;
 import dev.mainstay.operator.etcd.repair.nospace.SpacePlanner;
 import dev.mainstay.operator.etcd.report.EtcdMetrics;
@@ -48,7 +48,7 @@ final class EtcdMonitor {
   private final EtcdClient client;
   private final EtcdProber prober;
   private final StatusFactory factory;
-  private final CureRunner cure;
+  private final NoSpaceRecoveryRunner cure;
   private final PageReporter reporter;
   private final MeterRegistry metrics;
   private volatile MonitorConfig watch;
@@ -74,7 +74,9 @@ final class EtcdMonitor {
             with.components(),
             with.observer(),
             this::advise);
-    cure = new CureRunner(this::watch, own -> CureCalls.of(own, prober), with.forCure());
+    cure =
+        new NoSpaceRecoveryRunner(
+            this::watch, own -> NoSpaceRecoveryCalls.of(own, prober), with.forCure());
     reporter =
         new PageReporter(
             prober::latest,
@@ -115,7 +117,7 @@ final class EtcdMonitor {
         .filter(seen -> watch.targets().stacked() && !factory.isStale(seen))
         .flatMap(seen -> seen.view().disks().member(seen.view().latest()))
         .filter(member -> member.role() == Role.Follower)
-        .map(Finding::node);
+        .map(MemberResult::node);
   }
 
   StatusFactory factory() {

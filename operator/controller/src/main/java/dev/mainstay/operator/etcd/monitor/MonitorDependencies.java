@@ -4,8 +4,8 @@ import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.config.MonitorConfig;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileWriter;
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
-import dev.mainstay.operator.etcd.repair.io.CureRunner;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryRunner;
 import dev.mainstay.operator.etcd.repair.io.RepairJournal;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ComponentHealth;
@@ -43,10 +43,10 @@ public record MonitorDependencies(
     RecoveryFileWriter recoveryFile,
     int pagePort,
     RepairJournal journal,
-    CureNotes cures,
+    NoSpaceRecoveryNotes cures,
     boolean maintenance) {
-  CureRunner.Dependencies forCure() {
-    return new CureRunner.Dependencies(
+  NoSpaceRecoveryRunner.Dependencies forCure() {
+    return new NoSpaceRecoveryRunner.Dependencies(
         clients, apiReachable, clock, nanos, observer, journal, cures, maintenance);
   }
 }

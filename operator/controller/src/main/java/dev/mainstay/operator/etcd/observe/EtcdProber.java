@@ -8,11 +8,11 @@ import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.Disks;
 import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.quorum.Performance;
-import dev.mainstay.operator.etcd.quorum.Reasons;
 import dev.mainstay.operator.etcd.quorum.Round;
-import dev.mainstay.operator.etcd.quorum.TopologyFold;
+import dev.mainstay.operator.etcd.quorum.StateMessage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
+import dev.mainstay.operator.etcd.quorum.TopologyViewUpdater;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -182,7 +182,7 @@ public final class EtcdProber implements AutoCloseable {
             performance,
             now.otherNodes(),
             now.backupRuns());
-    TopologyView view = TopologyFold.next(before, round, now.rules(times.hold()));
+    TopologyView view = TopologyViewUpdater.next(before, round, now.rules(times.hold()));
     boolean changed = last == null || !EtcdObservation.publishesTheSame(before, view);
     boolean second = last != null && !last.confirmed();
     var observation =
@@ -268,7 +268,7 @@ public final class EtcdProber implements AutoCloseable {
     if (view.state() != before.state()) {
       LOG.atInfo()
           .addKeyValue("name", now.topology())
-          .addKeyValue("reason", Reasons.of(view))
+          .addKeyValue("reason", StateMessage.of(view))
           .log("etcd is {}, was {}", view.state(), before.state());
     }
   }

@@ -7,7 +7,7 @@ import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberMetrics;
 import dev.mainstay.operator.etcd.client.MetricsDetour;
 import dev.mainstay.operator.etcd.quorum.Answer;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
@@ -74,7 +74,7 @@ final class MetricsReader {
       boolean well =
           !slowReads
               && known.disks().suspect() == null
-              && known.latest().findings().stream().allMatch(Finding::good);
+              && known.latest().findings().stream().allMatch(MemberResult::good);
       Map<Long, Target> members = new HashMap<>();
       for (Answer answer : answers) {
         long id = answer.memberId();

@@ -52,7 +52,7 @@ record Ages(
     if (!seen.nodesKnown() || !seen.quorate()) {
       return before.bareNodes;
     }
-    var used = seen.findings().stream().map(Finding::node).collect(Collectors.toSet());
+    var used = seen.findings().stream().map(MemberResult::node).collect(Collectors.toSet());
     Map<String, Instant> bare = new TreeMap<>();
     seen.nodes().stream()
         .map(NodeFact::name)
@@ -73,9 +73,9 @@ record Ages(
   /**
    * Whether the members run different minor versions. Members with unknown version are left out.
    */
-  static boolean mixed(List<Finding> findings) {
+  static boolean mixed(List<MemberResult> findings) {
     return findings.stream()
-            .map(Finding::version)
+            .map(MemberResult::version)
             .filter(v -> !v.isEmpty())
             .map(Ages::minor)
             .distinct()

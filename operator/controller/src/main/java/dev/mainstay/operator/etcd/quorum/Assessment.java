@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Assessment(
     Membership membership,
-    List<Finding> findings,
+    List<MemberResult> findings,
     List<Long> clusterIds,
     long leaderId,
     long leaderTerm,
@@ -81,7 +81,7 @@ public record Assessment(
   }
 
   /** Whether the certificate of the member expires before {@code time}. */
-  boolean endsBefore(Finding finding, Instant time) {
+  boolean endsBefore(MemberResult finding, Instant time) {
     Instant until = place(finding.member()).servedUntil();
     return until != null && until.isBefore(time);
   }
@@ -133,7 +133,7 @@ public record Assessment(
   /** Highest applied index among the members that answered, unsigned. */
   long newestIndex() {
     return findings.stream()
-        .map(Finding::status)
+        .map(MemberResult::status)
         .filter(Objects::nonNull)
         .map(MemberStatus::appliedIndex)
         .max(Long::compareUnsigned)

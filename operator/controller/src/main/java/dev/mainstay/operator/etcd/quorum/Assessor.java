@@ -6,7 +6,7 @@ import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Assessment.Place;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -62,7 +62,7 @@ final class Assessor {
   }
 
   private Assessment assess() {
-    List<Finding> findings = membership.members().stream().map(this::finding).toList();
+    List<MemberResult> findings = membership.members().stream().map(this::finding).toList();
     List<String> errors =
         round.answers().stream()
             .filter(membership::owns)
@@ -90,9 +90,9 @@ final class Assessor {
   }
 
   /** Keeps the last known values of members that do not answer. */
-  private Map<Long, Place> places(List<Finding> findings) {
+  private Map<Long, Place> places(List<MemberResult> findings) {
     Map<Long, Place> places = new HashMap<>();
-    for (Finding finding : findings) {
+    for (MemberResult finding : findings) {
       Member member = finding.member();
       Place earlier = before.place(member);
       Answer answer = answerOf(member);
@@ -108,7 +108,7 @@ final class Assessor {
    * The zone of the selected node that runs the member. Without one, the zone of the endpoint where
    * the member answers or last answered.
    */
-  private String zone(Finding finding, @Nullable Answer answer, Place earlier) {
+  private String zone(MemberResult finding, @Nullable Answer answer, Place earlier) {
     Optional<NodeFact> node = selected(finding.node());
     if (node.isPresent()) {
       return node.get().zone();
@@ -122,7 +122,7 @@ final class Assessor {
     return round.zones().containsValue(earlier.zone()) ? earlier.zone() : "";
   }
 
-  private Finding finding(Member member) {
+  private MemberResult finding(Member member) {
     Answer answer = answerOf(member);
     String node = nodeOf(member, answer);
     if (answer == null || (answer.memberId() == 0 && answer.read() == null)) {
@@ -133,13 +133,14 @@ final class Assessor {
     if (!membership.owns(answer)) {
       String message =
           "answers for cluster " + Member.hex(answer.clusterId()) + ", not for this one";
-      return new Finding(member, node, role, Health.Isolated, Vote.OUT, status, message);
+      return new MemberResult(member, node, role, Health.Isolated, Vote.OUT, status, message);
     }
     if (member.learner()) {
-      return new Finding(member, node, role, Health.Replicating, Vote.NONE, status, "");
+      return new MemberResult(member, node, role, Health.Replicating, Vote.NONE, status, "");
     }
     if (answer.read() != null) {
-      return new Finding(member, node, role, Health.Participating, Vote.PARTICIPATING, status, "");
+      return new MemberResult(
+          member, node, role, Health.Participating, Vote.PARTICIPATING, status, "");
     }
     if (answer.leaderless()) {
       Health health = anyProof ? Health.Isolated : Health.NoLeader;
@@ -149,20 +150,20 @@ final class Assessor {
                   + " between the nodes, port 2380"
               : "answers, but has no leader";
       Vote vote = leaderlessForHold.test(member.id()) ? Vote.OUT : Vote.UNKNOWN;
-      return new Finding(member, node, role, health, vote, status, message);
+      return new MemberResult(member, node, role, health, vote, status, message);
     }
     String message = "answers and has a leader, but the read failed: " + answer.detail();
-    return new Finding(member, node, role, Health.ReadFailed, Vote.UNKNOWN, status, message);
+    return new MemberResult(member, node, role, Health.ReadFailed, Vote.UNKNOWN, status, message);
   }
 
-  private Finding silent(Member member, @Nullable String node, @Nullable Answer answer) {
+  private MemberResult silent(Member member, @Nullable String node, @Nullable Answer answer) {
     if (!member.started()) {
       String message =
           "added to the member list, but it never started"
               + (member.learner() ? "" : "; it counts as a voter");
       // If no current member list can be read, the member may have started in the meantime.
       Vote vote = member.learner() ? Vote.NONE : listBarred ? Vote.UNKNOWN : Vote.OUT;
-      return new Finding(member, node, Role.Unstarted, Health.Unstarted, vote, null, message);
+      return new MemberResult(member, node, Role.Unstarted, Health.Unstarted, vote, null, message);
     }
     String message =
         answer == null
@@ -171,7 +172,7 @@ final class Assessor {
     Vote vote =
         member.learner() ? Vote.NONE : witnessedDown(node, answer) ? Vote.OUT : Vote.UNKNOWN;
     Role role = member.learner() ? Role.Learner : Role.Unknown;
-    return new Finding(member, node, role, Health.Unreachable, vote, null, message);
+    return new MemberResult(member, node, role, Health.Unreachable, vote, null, message);
   }
 
   /**
@@ -188,7 +189,7 @@ final class Assessor {
   /**
    * Without valid credentials we cannot tell whether this voter is down, so it counts neither way.
    */
-  private boolean barred(Finding finding) {
+  private boolean barred(MemberResult finding) {
     if (finding.vote() != Vote.UNKNOWN) {
       return false;
     }

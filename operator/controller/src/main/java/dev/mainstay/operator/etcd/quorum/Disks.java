@@ -48,7 +48,7 @@ public record Disks(
     }
     Map<Long, Syncs> all = new HashMap<>();
     Map<Long, Double> medians = new HashMap<>();
-    for (Finding voter : seen.findings()) {
+    for (MemberResult voter : seen.findings()) {
       long id = voter.member().id();
       if (!voter.member().learner() && voter.answered()) {
         Syncs own = syncs.getOrDefault(id, Syncs.NONE).next(pages.get(id), now);
@@ -112,7 +112,7 @@ public record Disks(
                                 .formatted(found.title(), disk.millis, disk.othersMillis)));
   }
 
-  public Optional<Finding> member(Assessment seen) {
+  public Optional<MemberResult> member(Assessment seen) {
     return seen.findings().stream().filter(f -> isSlow(f.member().id())).findFirst();
   }
 }

@@ -13,15 +13,15 @@ import java.util.TreeMap;
  *
  * @param name name of the zone; empty for the members whose zone is not known
  */
-public record FailureDomain(String name, List<Finding> members) {
+public record FailureDomain(String name, List<MemberResult> members) {
   public FailureDomain {
     members = List.copyOf(members);
   }
 
   /** Groups the members by zone, ascending by name. Members without a zone come first. */
-  static List<FailureDomain> zones(Assessment seen, List<Finding> findings) {
-    Map<String, List<Finding>> byZone = new TreeMap<>();
-    for (Finding finding : findings) {
+  static List<FailureDomain> zones(Assessment seen, List<MemberResult> findings) {
+    Map<String, List<MemberResult>> byZone = new TreeMap<>();
+    for (MemberResult finding : findings) {
       String zone = seen.place(finding.member()).zone();
       byZone.computeIfAbsent(zone, z -> new ArrayList<>()).add(finding);
     }
@@ -43,13 +43,13 @@ public record FailureDomain(String name, List<Finding> members) {
    *
    * @param now how many further failures are certain to be survived; empty if it is not known
    */
-  static IfLost ifLost(Collection<Finding> lost, OptionalInt now, Quorum quorum) {
+  static IfLost ifLost(Collection<MemberResult> lost, OptionalInt now, Quorum quorum) {
     if (now.isEmpty()) {
       return IfLost.Unknown;
     }
     int participating = 0;
     boolean unknown = false;
-    for (Finding finding : lost) {
+    for (MemberResult finding : lost) {
       switch (finding.vote()) {
         case PARTICIPATING -> participating++;
         case UNKNOWN -> unknown = true;

@@ -59,9 +59,9 @@ public record InterruptedLinks(Set<Link> all, Set<Link> unconfirmed) {
 
   /** A member that answers is out only after the hold time, which is longer than an election. */
   private static boolean isAway(MemberTrack track, Instant now) {
-    Finding latest = track.latest();
+    MemberResult latest = track.latest();
     return latest.answered()
-        ? latest.vote() == Finding.Vote.OUT
+        ? latest.vote() == MemberResult.Vote.OUT
         : !track.published().good() && MemberTrack.heldFor(track.since(), now, SHORTEST);
   }
 

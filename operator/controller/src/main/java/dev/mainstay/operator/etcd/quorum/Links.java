@@ -41,7 +41,7 @@ public record Links(
     Period next(Assessment seen, Instant now) {
       Set<Long> good =
           seen.findings().stream()
-              .filter(Finding::good)
+              .filter(MemberResult::good)
               .map(f -> f.member().id())
               .collect(Collectors.toUnmodifiableSet());
       boolean same =
@@ -120,7 +120,7 @@ public record Links(
     return new Electorate(
         seen.quorum().map(Quorum::required).orElse(1),
         seen.findings().stream()
-            .filter(f -> f.vote() == Finding.Vote.PARTICIPATING)
+            .filter(f -> f.vote() == MemberResult.Vote.PARTICIPATING)
             .map(f -> f.member().id())
             .toList(),
         link -> !broken.contains(link));
@@ -150,16 +150,16 @@ public record Links(
   }
 
   /** Whether links are broken, and the others could not elect a leader without these members. */
-  boolean prevents(Assessment seen, List<Finding> lost) {
+  boolean prevents(Assessment seen, List<MemberResult> lost) {
     return !broken.isEmpty() && !without(seen, lost).canElect();
   }
 
   /** The same if the unconfirmed links are broken too. */
-  boolean mayPrevent(Assessment seen, List<Finding> lost) {
+  boolean mayPrevent(Assessment seen, List<MemberResult> lost) {
     return !allCount() && !without(seen, lost).over(this::counts).canElect();
   }
 
-  private Electorate without(Assessment seen, List<Finding> lost) {
+  private Electorate without(Assessment seen, List<MemberResult> lost) {
     return electorate(seen).without(lost.stream().map(f -> f.member().id()).toList());
   }
 
@@ -170,7 +170,7 @@ public record Links(
             link ->
                 seen.findings().stream()
                     .filter(f -> f.member().id() == link.a() || f.member().id() == link.b())
-                    .map(Finding::title)
+                    .map(MemberResult::title)
                     .sorted()
                     .collect(Collectors.joining(" and ", "", " cannot reach each other")))
         .sorted()

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param storage its database file; null if it never answered
  */
 record MemberTrack(
-    Finding published,
-    Finding latest,
+    MemberResult published,
+    MemberResult latest,
     Instant since,
     Instant firstSeen,
     @Nullable Instant lastSeen,
@@ -40,7 +40,7 @@ record MemberTrack(
    */
   static MemberTrack next(
       @Nullable MemberTrack before,
-      Finding now,
+      MemberResult now,
       Assessment seen,
       Instant time,
       @Nullable Instant leaderlessSince) {
@@ -49,7 +49,7 @@ record MemberTrack(
     Instant homeless = homelessSince(before, now, seen, time);
     Instant behind = behindSince(before, now, seen, time);
     Instant moved = before == null || grew(before.latest, now) ? time : before.movedAt;
-    Finding shown = now;
+    MemberResult shown = now;
     Instant since = time;
     if (before != null) {
       boolean same = now.health() == before.published.health();
@@ -74,7 +74,7 @@ record MemberTrack(
   }
 
   private static @Nullable Storage storage(
-      @Nullable MemberTrack before, Finding now, Assessment seen) {
+      @Nullable MemberTrack before, MemberResult now, Assessment seen) {
     Storage earlier = before == null ? null : before.storage;
     MemberStatus status = now.status();
     if (status == null) {
@@ -85,7 +85,7 @@ record MemberTrack(
   }
 
   private static @Nullable Instant homelessSince(
-      @Nullable MemberTrack before, Finding now, Assessment seen, Instant time) {
+      @Nullable MemberTrack before, MemberResult now, Assessment seen, Instant time) {
     Instant earlier = before == null ? null : before.homelessSince;
     if (now.node() != null || now.good() || seen.performance().connected(now.member().id())) {
       return null;
@@ -95,7 +95,7 @@ record MemberTrack(
   }
 
   private static @Nullable Instant behindSince(
-      @Nullable MemberTrack before, Finding now, Assessment seen, Instant time) {
+      @Nullable MemberTrack before, MemberResult now, Assessment seen, Instant time) {
     MemberStatus status = now.status();
     if (status == null || !now.good()) {
       return null;
@@ -105,7 +105,7 @@ record MemberTrack(
     return lag <= Rules.RAFT_LAG ? null : earlier == null ? time : earlier;
   }
 
-  private static boolean grew(Finding before, Finding now) {
+  private static boolean grew(MemberResult before, MemberResult now) {
     MemberStatus a = before.status();
     MemberStatus b = now.status();
     return a != null && b != null && Long.compareUnsigned(b.appliedIndex(), a.appliedIndex()) > 0;

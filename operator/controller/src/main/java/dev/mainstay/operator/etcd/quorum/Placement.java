@@ -1,6 +1,6 @@
 package dev.mainstay.operator.etcd.quorum;
 
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +20,7 @@ public record Placement(Assessment seen, Set<String> nodes) {
   public static Placement of(Assessment seen, Set<String> addressNodes) {
     Set<String> nodes = new TreeSet<>(addressNodes);
     seen.nodes().forEach(node -> nodes.add(node.name()));
-    seen.findings().stream().map(Finding::node).filter(n -> n != null).forEach(nodes::add);
+    seen.findings().stream().map(MemberResult::node).filter(n -> n != null).forEach(nodes::add);
     return new Placement(seen, Collections.unmodifiableSet(nodes));
   }
 
@@ -30,12 +30,12 @@ public record Placement(Assessment seen, Set<String> nodes) {
   }
 
   /** The members whose node is not known. */
-  public List<Finding> unmatched() {
+  public List<MemberResult> unmatched() {
     return seen.findings().stream().filter(f -> f.node() == null).toList();
   }
 
   /** Ids of this member and of all others with one of its addresses. */
-  public Set<Long> machineOf(Finding member) {
+  public Set<Long> machineOf(MemberResult member) {
     Set<String> hosts = Hosts.of(member.member());
     hosts.removeIf(Hosts::isLoopback);
     return ids(f -> f.equals(member) || !Collections.disjoint(hosts, Hosts.of(f.member())));
@@ -71,7 +71,7 @@ public record Placement(Assessment seen, Set<String> nodes) {
     return leaving;
   }
 
-  private Set<Long> ids(Predicate<Finding> wanted) {
+  private Set<Long> ids(Predicate<MemberResult> wanted) {
     return seen.findings().stream()
         .filter(wanted)
         .map(f -> f.member().id())

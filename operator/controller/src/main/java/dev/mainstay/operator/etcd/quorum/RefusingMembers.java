@@ -15,7 +15,7 @@ public final class RefusingMembers {
    */
   public static Set<String> of(Assessment round, List<Answer> answers) {
     Set<String> refusing = new TreeSet<>();
-    for (Finding finding : round.findings()) {
+    for (MemberResult finding : round.findings()) {
       if (round.quorate() && !finding.answered() && refuses(finding, answers)) {
         round.nodes().stream()
             .map(NodeFact::name)
@@ -27,7 +27,7 @@ public final class RefusingMembers {
   }
 
   /** The port may be closed on purpose at an address that the member does not advertise. */
-  private static boolean refuses(Finding finding, List<Answer> answers) {
+  private static boolean refuses(MemberResult finding, List<Answer> answers) {
     List<Answer> its =
         answers.stream().filter(a -> Hosts.advertises(finding.member(), a.host())).toList();
     return !its.isEmpty() && its.stream().allMatch(a -> a.failure() == Failure.REFUSED);

@@ -5,7 +5,7 @@ import dev.mainstay.api.v1alpha1.MemberStatus.IfLost;
 import dev.mainstay.api.v1alpha1.MemberStatus.RaftLag;
 import dev.mainstay.api.v1alpha1.QuorumStatus.Precision;
 import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +43,7 @@ public record TopologyView(
     @Nullable Leader leader,
     Map<Long, MemberTrack> tracks,
     Assessment latest,
-    Troubles troubles,
+    ActiveConcerns troubles,
     Ages ages,
     List<StateChange> history,
     Links links,
@@ -72,7 +72,7 @@ public record TopologyView(
         null,
         Map.of(),
         nothing,
-        Troubles.NONE,
+        ActiveConcerns.NONE,
         Ages.NONE,
         history,
         Links.NONE,
@@ -100,7 +100,7 @@ public record TopologyView(
   public record StateChange(Instant time, State from, State to, String reason) {}
 
   /** Published findings, in the order of the member list. */
-  public List<Finding> findings() {
+  public List<MemberResult> findings() {
     return matching(track -> true);
   }
 
@@ -110,7 +110,7 @@ public record TopologyView(
   }
 
   /** Whether a member keeps up with the raft log, judged over the hold time. */
-  public RaftLag lag(Finding finding) {
+  public RaftLag lag(MemberResult finding) {
     MemberTrack track = tracks.get(finding.member().id());
     if (track == null || time == null || !finding.good() || finding.status() == null) {
       return RaftLag.Unknown;
@@ -124,18 +124,18 @@ public record TopologyView(
   }
 
   /** The database file of a member; empty if the member does not answer. */
-  public Optional<Storage> storage(Finding finding) {
+  public Optional<Storage> storage(MemberResult finding) {
     return finding.status() == null
         ? Optional.empty()
         : Optional.ofNullable(tracks.get(finding.member().id())).map(MemberTrack::storage);
   }
 
-  public Optional<Instant> lastSeen(Finding finding) {
+  public Optional<Instant> lastSeen(MemberResult finding) {
     return Optional.ofNullable(tracks.get(finding.member().id())).map(MemberTrack::lastSeen);
   }
 
   /** Since when a member has been an orphan. */
-  public Optional<Instant> homelessSince(Finding finding) {
+  public Optional<Instant> homelessSince(MemberResult finding) {
     return Optional.ofNullable(tracks.get(finding.member().id())).map(MemberTrack::homelessSince);
   }
 
@@ -203,12 +203,12 @@ public record TopologyView(
   }
 
   /** Whether the quorum is certain to survive if this member fails next. */
-  public IfLost ifLost(Finding finding) {
+  public IfLost ifLost(MemberResult finding) {
     return ifLost(List.of(finding));
   }
 
   /** Whether the quorum is certain to survive if all these members fail at once. */
-  public IfLost ifLost(List<Finding> lost) {
+  public IfLost ifLost(List<MemberResult> lost) {
     IfLost byNumber =
         quorum().map(q -> FailureDomain.ifLost(lost, spareVoters(), q)).orElse(IfLost.Unknown);
     if (byNumber != IfLost.QuorumKept) {
@@ -228,12 +228,12 @@ public record TopologyView(
   /**
    * Members that have not answered, and have not run on a known node, for longer than a join takes.
    */
-  public List<Finding> orphans() {
+  public List<MemberResult> orphans() {
     return matching(track -> time != null && track.isOrphan(time));
   }
 
   /** Learners that were not promoted in time. */
-  public List<Finding> stuckLearners() {
+  public List<MemberResult> stuckLearners() {
     return matching(track -> time != null && track.isStuckLearner(time));
   }
 
@@ -243,7 +243,7 @@ public record TopologyView(
   }
 
   /** Members whose certificate expires within {@code period}, or has expired. */
-  public List<Finding> certificateEndsWithin(Duration period) {
+  public List<MemberResult> certificateEndsWithin(Duration period) {
     return findings().stream()
         .filter(f -> time != null && latest.endsBefore(f, time.plus(period)))
         .toList();
@@ -254,7 +254,7 @@ public record TopologyView(
     return Ages.mixed(findings());
   }
 
-  private List<Finding> matching(Predicate<MemberTrack> wanted) {
+  private List<MemberResult> matching(Predicate<MemberTrack> wanted) {
     return latest.membership().members().stream()
         .map(Member::id)
         .map(tracks::get)
@@ -273,7 +273,7 @@ public record TopologyView(
     };
   }
 
-  private static boolean votesIfConnected(Finding finding) {
+  private static boolean votesIfConnected(MemberResult finding) {
     return switch (finding.health()) {
       case Participating, ReadFailed, NoLeader -> true;
       case Isolated, Replicating, Unreachable, Unstarted -> false;

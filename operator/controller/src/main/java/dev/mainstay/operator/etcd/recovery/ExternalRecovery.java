@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class ExternalRecovery {
   private ExternalRecovery() {}
 
-  static List<Step> steps(Peer survivor, List<Peer> others) {
+  static List<RecoveryStep> steps(Peer survivor, List<Peer> others) {
     String etcdctl =
         Shell.DIRECT
             + "etcdctl"
@@ -21,9 +21,9 @@ final class ExternalRecovery {
                 .map(u -> " --endpoints=" + Shell.word(u))
                 .orElse("")
             + Shell.SECRET_TLS;
-    List<Step> steps = new ArrayList<>();
+    List<RecoveryStep> steps = new ArrayList<>();
     steps.add(
-        new Step(
+        new RecoveryStep(
             "On the machine of every member, stop and disable etcd. The commands assume the"
                 + " systemd unit etcd. If a machine is powered off, keep it off or disconnected"
                 + " from the network until this is done there: two members with their old data"
@@ -31,14 +31,14 @@ final class ExternalRecovery {
             "systemctl disable --now etcd"));
     steps.add(restore(survivor, others));
     steps.add(
-        new Step(
+        new RecoveryStep(
             "In a directory with the Secret's files ca.crt, tls.crt and tls.key, clear the alarms"
                 + " of the old cluster, and check that the new one answers.",
             etcdctl + " alarm disarm\n" + etcdctl + " member list -w table"));
     for (Peer other : others) {
       // A voter that does not start would cost a cluster of one its quorum. A learner does not.
       steps.add(
-          new Step(
+          new RecoveryStep(
               "Bring "
                   + other.title()
                   + " back as a learner. After this command, move the directory member out of its"
@@ -47,13 +47,13 @@ final class ExternalRecovery {
               "%s member add %s --learner --peer-urls=%s"
                   .formatted(etcdctl, name(other), Shell.word(other.urls()))));
       steps.add(
-          new Step(
+          new RecoveryStep(
               "Make " + other.title() + " a voter. Repeat this until etcd accepts it.",
               "%1$s member promote \"$(%1$s member list | grep 'true$' | cut -d, -f1)\""
                   .formatted(etcdctl)));
     }
     steps.add(
-        Step.of(
+        RecoveryStep.of(
             "When all voters participate again, delete the old data: member.lost in the data"
                 + " directory of "
                 + survivor.title()
@@ -61,8 +61,8 @@ final class ExternalRecovery {
     return steps;
   }
 
-  private static Step restore(Peer survivor, List<Peer> others) {
-    return Step.of(
+  private static RecoveryStep restore(Peer survivor, List<Peer> others) {
+    return RecoveryStep.of(
         "On "
             + survivor.title()
             + ", as root, create a single-member cluster from its data. Set ETCD_DATA_DIR first if"
@@ -70,7 +70,7 @@ final class ExternalRecovery {
             + survivor.restoreTool()
             + " of the member's version (3.5.10 or newer), and refuses to run while a member"
             + " answers.",
-        Step.ANSWERS,
+        RecoveryStep.ANSWERS,
         """
         for at in %1$s; do
           if answers "$at"; then refuse "etcd answers at $at."; fi
@@ -88,7 +88,8 @@ final class ExternalRecovery {
         systemctl enable --now etcd
         """
             .formatted(
-                Step.peerPorts(Stream.concat(Stream.of(survivor), others.stream()).toList()),
+                RecoveryStep.peerPorts(
+                    Stream.concat(Stream.of(survivor), others.stream()).toList()),
                 survivor.restoreTool(),
                 name(survivor),
                 survivor.member().peerUrls().stream()

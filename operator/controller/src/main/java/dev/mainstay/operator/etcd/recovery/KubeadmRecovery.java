@@ -20,7 +20,7 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
   private static final String SHA256 = RestoreScript.sha256();
   private static final String FIND = "restore=$(" + Shell.FIND_RESTORE + ")\n";
 
-  static List<Step> steps(Peer survivor, List<Peer> others, int pagePort) {
+  static List<RecoveryStep> steps(Peer survivor, List<Peer> others, int pagePort) {
     var plan = new KubeadmRecovery(survivor, others);
     String host = Shell.word(survivor.host());
     return List.of(
@@ -36,7 +36,7 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
             "rebuild --yes " + host),
         plan.call(Procedure.RETURN + " Then rejoin it, as root on that node.", "rejoin " + host),
         plan.reinstalled(),
-        Step.of(
+        RecoveryStep.of(
             "When all voters participate again and the data is right, delete member.before-* and"
                 + " member.undone-* in etcd's data directory on each node. They hold all Secrets."
                 + " Delete "
@@ -45,8 +45,8 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
   }
 
   /** While no operator runs, any user of the node can listen on its port. Hence the checksum. */
-  private static Step fetch(int pagePort) {
-    return Step.of(
+  private static RecoveryStep fetch(int pagePort) {
+    return RecoveryStep.of(
         "On each node, as root, make sure that it has the restore script. If "
             + SCRIPT
             + " is missing or too old, this fetches it from the status page.",
@@ -62,12 +62,12 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
             .formatted(Shell.FETCHED, pagePort, RestoreScript.PAGE, SHA256));
   }
 
-  private Step call(String text, String arguments) {
+  private RecoveryStep call(String text, String arguments) {
     String members =
         Stream.concat(Stream.of(survivor), others.stream())
             .map(peer -> peer.title() + "=" + peer.urls())
             .collect(Collectors.joining(" "));
-    return Step.of(
+    return RecoveryStep.of(
         text,
         FIND,
         """
@@ -79,8 +79,8 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
   }
 
   /** With the default path of admin.conf, kubeadm 1.36 uses the address of the default route. */
-  private Step reinstalled() {
-    return Step.of(
+  private RecoveryStep reinstalled() {
+    return RecoveryStep.of(
         "A node that has lost its disk joins with kubeadm instead, once the cluster's endpoint"
             + " answers again. On "
             + survivor.title()

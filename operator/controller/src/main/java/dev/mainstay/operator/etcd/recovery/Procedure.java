@@ -25,7 +25,7 @@ final class Procedure {
 
   private Procedure() {}
 
-  static List<Step> of(EtcdTargets targets, Roster roster, Peer survivor, int pagePort) {
+  static List<RecoveryStep> of(EtcdTargets targets, Roster roster, Peer survivor, int pagePort) {
     List<Peer> others = roster.others(survivor);
     if (others.isEmpty()) {
       return by(
@@ -58,7 +58,7 @@ final class Procedure {
         : Optional.empty();
   }
 
-  private static List<Step> by(String advice) {
-    return List.of(Step.of(advice + " See " + GUIDE));
+  private static List<RecoveryStep> by(String advice) {
+    return List.of(RecoveryStep.of(advice + " See " + GUIDE));
   }
 }

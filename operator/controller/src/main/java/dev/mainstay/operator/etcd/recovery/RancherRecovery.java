@@ -25,16 +25,16 @@ enum RancherRecovery {
     this.endPods = endPods;
   }
 
-  List<Step> steps(Peer survivor, List<Peer> others) {
+  List<RecoveryStep> steps(Peer survivor, List<Peer> others) {
     return List.of(
-        Step.of(
+        RecoveryStep.of(
             Procedure.STOP_OTHERS,
             only(others, "the other nodes"),
             "systemctl disable --now " + unit + "\n",
             endPods),
         reset(survivor, others),
         rejoin(survivor, others),
-        Step.of(
+        RecoveryStep.of(
             ("When all voters participate again, delete /var/lib/rancher/%s/server/db.lost-* on"
                         + " each")
                     .formatted(program)
@@ -42,14 +42,14 @@ enum RancherRecovery {
   }
 
   /** A reset is refused while the configuration names a server. The command line overrides it. */
-  private Step reset(Peer survivor, List<Peer> others) {
-    return Step.of(
+  private RecoveryStep reset(Peer survivor, List<Peer> others) {
+    return RecoveryStep.of(
         ("On %s, as root, create a single-member cluster. If the unit %s has flags such as"
                 + " --node-ip, add them to the reset. This refuses to run while another node"
                 + " answers.")
             .formatted(survivor.title(), unit),
         only(List.of(survivor), survivor.title()),
-        Step.alone(others),
+        RecoveryStep.alone(others),
         """
         systemctl stop %1$s
         %2$s server --cluster-reset --server=
@@ -62,16 +62,16 @@ enum RancherRecovery {
    * The first server of a cluster names no other one, and would begin a new cluster with empty
    * data. The others may name the virtual IP. So all are sent to the survivor's own address.
    */
-  private Step rejoin(Peer survivor, List<Peer> others) {
+  private RecoveryStep rejoin(Peer survivor, List<Peer> others) {
     String server = Urls.of("https", survivor.host(), joinPort).orElseThrow().toString();
-    return Step.of(
+    return RecoveryStep.of(
         Procedure.RETURN
             + " Then join it with empty data, as root on that node. If its unit has the flag"
             + " --server, set that to "
             + server
             + " first.",
         only(others, "the other nodes"),
-        Step.ANSWERS,
+        RecoveryStep.ANSWERS,
         """
         if systemctl -q is-enabled %1$s; then refuse "etcd is not stopped here: it is too early for this step, or it is done."; fi
         answers %2$s || refuse "etcd on %3$s does not answer."
@@ -83,7 +83,7 @@ enum RancherRecovery {
         """
             .formatted(
                 unit,
-                Step.peerPorts(List.of(survivor)),
+                RecoveryStep.peerPorts(List.of(survivor)),
                 survivor.title(),
                 program,
                 Shell.word(server)));

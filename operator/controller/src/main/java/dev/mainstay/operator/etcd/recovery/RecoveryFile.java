@@ -75,7 +75,7 @@ public record RecoveryFile(Instant date, String body) {
     return Optional.of(new RecoveryFile(now, body.toString()));
   }
 
-  private static void steps(StringBuilder body, Peer own, List<Step> steps, Instant now) {
+  private static void steps(StringBuilder body, Peer own, List<RecoveryStep> steps, Instant now) {
     comment(
         body,
         ("Continue only if the others cannot be started with their data, and are definitely"
@@ -94,7 +94,7 @@ public record RecoveryFile(Instant date, String body) {
                   : "was last in the quorum at " + tookPart.truncatedTo(ChronoUnit.SECONDS) + "."));
     }
     int number = 1;
-    for (Step step : steps) {
+    for (RecoveryStep step : steps) {
       comment(body, number++ + ". " + step.text());
       body.append(step.commands().isEmpty() ? "" : step.commands() + "\n");
     }

@@ -5,7 +5,7 @@ import dev.mainstay.api.v1alpha1.QuorumStatus.Precision;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.recovery.Peer.Position;
 import dev.mainstay.operator.status.Excerpt;
@@ -54,7 +54,7 @@ final class RecoveryPlanner {
     List<Peer> out = voters.stream().filter(p -> !answering.contains(p.member().id())).toList();
     List<Peer> usable = voters.stream().filter(p -> p.position() != null && !p.corrupt()).toList();
     Optional<Peer> named = usable.stream().filter(p -> !out.contains(p)).max(NEWEST);
-    List<Step> steps = new ArrayList<>();
+    List<RecoveryStep> steps = new ArrayList<>();
     steps.add(save(voters.size(), pagePort));
     if (view.lossPrecision() != Precision.Proven) {
       steps.add(compare(targets, pagePort));
@@ -63,7 +63,7 @@ final class RecoveryPlanner {
     // Only nodes have a file with their own steps.
     Optional<Peer> source = targets.stacked() ? named : named.or(() -> usable.stream().max(NEWEST));
     steps.add(choice(targets, view, roster, source));
-    backup.map(Step::of).ifPresent(steps::add);
+    backup.map(RecoveryStep::of).ifPresent(steps::add);
     source.ifPresent(peer -> steps.addAll(Procedure.of(targets, roster, peer, pagePort)));
     return new RecoveryPlan(
         named.map(p -> Member.hex(p.member().id())).orElse(null),
@@ -77,8 +77,8 @@ final class RecoveryPlanner {
             .toList());
   }
 
-  private static Step save(int voters, int pagePort) {
-    return new Step(
+  private static RecoveryStep save(int voters, int pagePort) {
+    return new RecoveryStep(
         ("Save this plan, and do each step once. It stays the same until the old cluster has its"
                 + " quorum back, or %s voters participate in the new one. While etcd has a quorum,"
                 + " follow only the steps that bring members back.")
@@ -87,8 +87,8 @@ final class RecoveryPlanner {
   }
 
   /** A plan that is carried out although the others have a quorum would create a second cluster. */
-  private static Step compare(EtcdTargets targets, int pagePort) {
-    return Step.of(
+  private static RecoveryStep compare(EtcdTargets targets, int pagePort) {
+    return RecoveryStep.of(
         "Rule out a network partition first: an isolated node reports the same while the others"
             + " have a quorum, and rebuilding from it would create a second cluster. Continue"
             + " only if the status pages of all "
@@ -98,8 +98,8 @@ final class RecoveryPlanner {
             + pagePort);
   }
 
-  private static Step startMembers(List<Peer> out, int missing) {
-    return Step.of(
+  private static RecoveryStep startMembers(List<Peer> out, int missing) {
+    return RecoveryStep.of(
         "Try to recover without data loss: start etcd again on "
             + missing
             + " of the members that are down ("
@@ -111,7 +111,7 @@ final class RecoveryPlanner {
   }
 
   /** Says whose data is used and what that loses, so that people can prefer a backup. */
-  private static Step choice(
+  private static RecoveryStep choice(
       EtcdTargets targets, TopologyView view, Roster roster, Optional<Peer> source) {
     var text =
         new StringBuilder(
@@ -132,7 +132,7 @@ final class RecoveryPlanner {
           .append("; follow those of exactly one node.");
     }
     Procedure.advice(targets).ifPresent(advice -> text.append(' ').append(advice));
-    return Step.of(
+    return RecoveryStep.of(
         text + " If no data is left or a backup is newer, restore that: " + Procedure.GUIDE);
   }
 
@@ -165,7 +165,7 @@ final class RecoveryPlanner {
     return Objects.requireNonNull(peer.position());
   }
 
-  private static boolean answers(Finding finding) {
+  private static boolean answers(MemberResult finding) {
     return switch (finding.health()) {
       case Participating, ReadFailed, NoLeader, Isolated -> true;
       case Replicating, Unreachable, Unstarted -> false;
@@ -173,16 +173,16 @@ final class RecoveryPlanner {
   }
 
   /** With many long addresses, the commands fit only into a step of their own. */
-  private static Stream<Step> split(Step step) {
+  private static Stream<RecoveryStep> split(RecoveryStep step) {
     return step.commands().isEmpty() || step.text().length() + step.commands().length() < MAX_STEP
         ? Stream.of(step)
         : Stream.of(
-            Step.of(step.text()),
-            new Step("Run these commands for the previous step.", step.commands()));
+            RecoveryStep.of(step.text()),
+            new RecoveryStep("Run these commands for the previous step.", step.commands()));
   }
 
   /** Half of a step's commands would be worse than none. */
-  private static String bounded(Step step) {
+  private static String bounded(RecoveryStep step) {
     String whole = step.commands().isEmpty() ? step.text() : step.text() + "\n" + step.commands();
     return whole.length() <= MAX_STEP
         ? whole

@@ -3,7 +3,7 @@ package dev.mainstay.operator.etcd.recovery;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Assessment;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Membership;
 import dev.mainstay.operator.etcd.recovery.Peer.Position;
 import java.time.Instant;
@@ -25,7 +25,7 @@ public record Roster(long clusterId, List<Peer> peers) {
         seen.findings().stream().map(finding -> after(finding, seen, now)).toList());
   }
 
-  private Peer after(Finding finding, Assessment seen, Instant now) {
+  private Peer after(MemberResult finding, Assessment seen, Instant now) {
     long id = finding.member().id();
     Peer before = peer(id).orElse(new Peer(finding.member(), null, null, null, false));
     MemberStatus status = finding.status();

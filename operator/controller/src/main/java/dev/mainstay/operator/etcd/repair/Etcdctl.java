@@ -2,8 +2,8 @@ package dev.mainstay.operator.etcd.repair;
 
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.observe.Shell;
-import dev.mainstay.operator.etcd.quorum.Finding;
 import dev.mainstay.operator.etcd.quorum.Hosts;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,7 +35,7 @@ public final class Etcdctl {
   private Etcdctl() {}
 
   /** Reaches one member from wherever kubectl works; with k3s, from any server. */
-  public static Optional<String> of(EtcdTargets targets, Finding member) {
+  public static Optional<String> of(EtcdTargets targets, MemberResult member) {
     Optional<String> url = Shell.clientUrl(member.member());
     if (!targets.stacked()) {
       return url.map(u -> external(List.of(u)));
@@ -49,7 +49,7 @@ public final class Etcdctl {
   }
 
   /** Reaches a stacked member on its own node, as root and without the API. */
-  public static Optional<String> onNode(EtcdTargets targets, Finding member) {
+  public static Optional<String> onNode(EtcdTargets targets, MemberResult member) {
     return switch (targets.layout()) {
       case KUBEADM -> Optional.of(ON_KUBEADM_NODE + local(targets, member, Shell.KUBEADM_TLS));
       case RKE2 -> Optional.of(inContainer(RKE2_CRICTL) + local(targets, member, RKE2_TLS));
@@ -64,7 +64,7 @@ public final class Etcdctl {
   }
 
   /** A member on a node that is not selected, such as an external one, has no such pod. */
-  private static Optional<String> inPod(EtcdTargets targets, Finding member, String tls) {
+  private static Optional<String> inPod(EtcdTargets targets, MemberResult member, String tls) {
     return targets.nodes().stream()
         .filter(node -> node.name().equals(member.node()))
         .findFirst()
@@ -78,7 +78,7 @@ public final class Etcdctl {
         .formatted(crictl);
   }
 
-  private static String local(EtcdTargets targets, Finding member, String tls) {
+  private static String local(EtcdTargets targets, MemberResult member, String tls) {
     return at(List.of(Hosts.localUrl(member.member(), targets.nodes(), targets.clientPort())), tls);
   }
 

@@ -6,7 +6,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
@@ -111,7 +111,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
    * The member that should become leader; empty if no member is suitable. Equal input gives the
    * same member.
    */
-  static Optional<Finding> successor(EtcdFacts seen, RepairMemory memory) {
+  static Optional<MemberResult> successor(EtcdFacts seen, RepairMemory memory) {
     return successors(seen, memory)
         .filter(
             f -> !memory.since().containsKey(new Proposal(ActionType.Defragment, f.member().id())))
@@ -119,7 +119,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
   }
 
   /** The voters that keep up, and are neither cordoned nor slow, by name. */
-  static Stream<Finding> successors(EtcdFacts seen, RepairMemory memory) {
+  static Stream<MemberResult> successors(EtcdFacts seen, RepairMemory memory) {
     MemberStatus leader = seen.leader().flatMap(l -> memory.status(l.member().id())).orElse(null);
     if (leader == null) {
       return Stream.empty();
@@ -128,11 +128,11 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
         .filter(f -> !seen.isCordoned(f) && f.member().id() != leader.memberId())
         .filter(f -> !seen.view().disks().isSlow(f.member().id()))
         .filter(f -> Successors.forRepair(f, memory.statuses(), leader.appliedIndex()))
-        .sorted(Comparator.comparing(Finding::title));
+        .sorted(Comparator.comparing(MemberResult::title));
   }
 
   /** The first of them that has taken part in the last round, and has not lost its Node. */
-  static Optional<Finding> successorForRepair(EtcdFacts seen, RepairMemory memory) {
+  static Optional<MemberResult> successorForRepair(EtcdFacts seen, RepairMemory memory) {
     return successors(seen, memory)
         .filter(f -> f.node() != null || !seen.targets().stacked())
         .filter(f -> !memory.absences().members().containsKey(f.member().id()))
@@ -245,7 +245,7 @@ record Gates(EtcdFacts seen, RepairMemory memory, Proposal proposal) {
   }
 
   private @Nullable String spaceFreed() {
-    for (Finding finding : seen.findings()) {
+    for (MemberResult finding : seen.findings()) {
       Space space =
           seen.view().storage(finding).map(s -> Storage.orDefault(s.space())).orElse(Space.UNKNOWN);
       if (space.quota() == 0) {

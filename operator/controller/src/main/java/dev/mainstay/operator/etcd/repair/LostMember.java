@@ -3,7 +3,7 @@ package dev.mainstay.operator.etcd.repair;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.Member;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
@@ -15,12 +15,12 @@ import java.util.Optional;
 /**
  * A voter that takes no part and whose Node is gone. A new Node of that name does not change this.
  */
-record LostMember(RepairFacts facts, Finding member) {
+record LostMember(RepairFacts facts, MemberResult member) {
   static List<LostMember> all(RepairFacts facts) {
     EtcdFacts seen = facts.seen();
     return seen.view().latest().findings().stream()
         .filter(f -> seen.targets().stacked() && !f.member().learner() && !f.good())
-        .filter(f -> seen.finding(f.member().id()).filter(Finding::good).isEmpty())
+        .filter(f -> seen.finding(f.member().id()).filter(MemberResult::good).isEmpty())
         .map(f -> new LostMember(facts, f))
         .filter(LostMember::nodeGone)
         .toList();

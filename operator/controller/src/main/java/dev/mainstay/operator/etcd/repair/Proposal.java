@@ -4,7 +4,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.etcd.safety.Liveness;
@@ -37,12 +37,12 @@ record Proposal(ActionType type, long memberId) {
     if (seen.view().latest().alarmed(Alarm.Kind.NOSPACE)) {
       proposals.add(new Proposal(ActionType.DisarmNoSpace, 0));
     }
-    for (Finding finding : seen.findings()) {
+    for (MemberResult finding : seen.findings()) {
       if (finding.member().learner() && isStuck(finding, seen, memory)) {
         proposals.add(new Proposal(ActionType.EvictLearner, finding.member().id()));
       }
     }
-    for (Finding finding : seen.findings()) {
+    for (MemberResult finding : seen.findings()) {
       if (isOrphan(finding, seen)) {
         proposals.add(new Proposal(ActionType.RemoveOrphan, finding.member().id()));
       }
@@ -69,7 +69,7 @@ record Proposal(ActionType type, long memberId) {
    * Whether no node runs this voter and nothing shows that it lives. This can be said only for a
    * stacked etcd. If there are no nodes at all, the list was not read or the selector is wrong.
    */
-  private static boolean isOrphan(Finding finding, EtcdFacts seen) {
+  private static boolean isOrphan(MemberResult finding, EtcdFacts seen) {
     return seen.targets().stacked()
         && !seen.targets().nodes().isEmpty()
         && !finding.member().learner()
@@ -81,7 +81,7 @@ record Proposal(ActionType type, long memberId) {
    * Whether a learner makes no progress. One that has caught up with the leader is not stuck,
    * because it only waits for its promotion.
    */
-  private static boolean isStuck(Finding finding, EtcdFacts seen, RepairMemory memory) {
+  private static boolean isStuck(MemberResult finding, EtcdFacts seen, RepairMemory memory) {
     if (!finding.good()) {
       return true;
     }
@@ -104,7 +104,7 @@ record Proposal(ActionType type, long memberId) {
    * Whether a defragmentation would help. Once it does, the limit for the end is lower, so that the
    * recommendation does not alternate.
    */
-  private static boolean isFragmented(Finding finding, RepairMemory memory) {
+  private static boolean isFragmented(MemberResult finding, RepairMemory memory) {
     long id = finding.member().id();
     Space space = memory.status(id).map(MemberStatus::space).orElse(Space.UNKNOWN);
     long free = space.size() - space.inUse();
@@ -118,13 +118,13 @@ record Proposal(ActionType type, long memberId) {
    * The member that gets the request. A defragmentation is sent to the member itself, everything
    * else to a member that participates and will not be removed.
    */
-  Optional<Finding> executor(EtcdFacts seen) {
-    Comparator<Finding> leaderFirst =
-        Comparator.comparing((Finding f) -> !seen.leader().equals(Optional.of(f)))
-            .thenComparing(Finding::title);
-    Optional<Finding> executor =
+  Optional<MemberResult> executor(EtcdFacts seen) {
+    Comparator<MemberResult> leaderFirst =
+        Comparator.comparing((MemberResult f) -> !seen.leader().equals(Optional.of(f)))
+            .thenComparing(MemberResult::title);
+    Optional<MemberResult> executor =
         switch (type) {
-          case Defragment -> seen.finding(memberId).filter(Finding::good);
+          case Defragment -> seen.finding(memberId).filter(MemberResult::good);
           case MoveLeader -> seen.leader();
           case DisarmNoSpace, EvictLearner, RemoveOrphan ->
               seen.findings().stream()

@@ -8,7 +8,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.status.Layout;
@@ -67,7 +67,7 @@ public final class Recommender {
     return new PlannedAction(
         proposal.type(),
         proposal.memberId() == 0 ? null : Member.hex(proposal.memberId()),
-        seen.finding(proposal.memberId()).map(Finding::title).orElse(null),
+        seen.finding(proposal.memberId()).map(MemberResult::title).orElse(null),
         why(seen, proposal)
             + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
         Timestamps.format(since),

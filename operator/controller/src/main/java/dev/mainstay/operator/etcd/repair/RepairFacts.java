@@ -6,7 +6,7 @@ import dev.mainstay.api.v1alpha1.RepairStatus.MemberNode;
 import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Timestamps;
@@ -52,7 +52,7 @@ public record RepairFacts(
         .toList();
   }
 
-  Optional<MemberNode> recordedNode(Finding member) {
+  Optional<MemberNode> recordedNode(MemberResult member) {
     String id = Member.hex(member.member().id());
     return before.nodes().stream().filter(node -> node.memberId().equals(id)).findFirst();
   }

@@ -9,7 +9,7 @@ import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
 import dev.mainstay.api.v1alpha1.RepairStatus.Result;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.repair.RepairPlan.Call;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.status.Timestamps;
@@ -97,7 +97,7 @@ public final class RepairPlanner {
   }
 
   /** A new Node becomes that of a member only when the member works there. */
-  private Optional<MemberNode> node(Finding member) {
+  private Optional<MemberNode> node(MemberResult member) {
     Optional<MemberNode> recorded = facts.recordedNode(member);
     String node = member.node();
     if (node == null || (recorded.isPresent() && !member.good())) {
@@ -118,7 +118,7 @@ public final class RepairPlanner {
 
   private Optional<Call> move() {
     var proposal = new Proposal(ActionType.MoveLeader, latest.leaderId());
-    Optional<Finding> leader = seen.leader();
+    Optional<MemberResult> leader = seen.leader();
     boolean cordoned =
         facts.allowed() && leader.filter(seen::isCordoned).isPresent() && !leftToGuard(proposal);
     if (leader.isEmpty()

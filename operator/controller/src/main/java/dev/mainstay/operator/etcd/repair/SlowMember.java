@@ -8,7 +8,7 @@ import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.etcd.quorum.Disks;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
@@ -95,7 +95,7 @@ public record SlowMember(EtcdFacts seen, RepairMemory memory) {
             .orElse("No other voter can take over now: it must keep up, and not be cordoned.");
   }
 
-  private String command(Finding next) {
+  private String command(MemberResult next) {
     String tool =
         seen.leader().flatMap(leader -> Etcdctl.of(seen.targets(), leader)).orElse("etcdctl");
     return "Move the leadership to %s with `%s move-leader %s`."

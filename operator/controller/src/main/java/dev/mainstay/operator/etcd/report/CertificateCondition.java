@@ -1,14 +1,14 @@
 package dev.mainstay.operator.etcd.report;
 
-import static dev.mainstay.operator.etcd.quorum.Finding.titles;
+import static dev.mainstay.operator.etcd.quorum.MemberResult.titles;
 import static dev.mainstay.operator.etcd.report.MemberConditions.notObserved;
 
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.util.List;
 
@@ -20,20 +20,20 @@ final class CertificateCondition {
 
   private CertificateCondition() {}
 
-  static Line of(TopologyView view) {
-    List<Finding> expired = view.certificateEndsWithin(Duration.ZERO);
-    List<Finding> expiring = view.certificateEndsWithin(Rules.CERTIFICATE_EXPIRING);
+  static ConditionResult of(TopologyView view) {
+    List<MemberResult> expired = view.certificateEndsWithin(Duration.ZERO);
+    List<MemberResult> expiring = view.certificateEndsWithin(Rules.CERTIFICATE_EXPIRING);
     if (!expired.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EtcdReason.EXPIRED,
           "%s: its serving certificate has expired, so clients reject it."
                   .formatted(titles(expired))
               + RENEW);
     }
     if (!expiring.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EtcdReason.EXPIRING,
           "%s: its serving certificate expires within %d days; members[].certNotAfter says"
                   .formatted(titles(expiring), Rules.CERTIFICATE_EXPIRING.toDays())
@@ -44,8 +44,8 @@ final class CertificateCondition {
         .allMatch(f -> view.latest().place(f.member()).servedUntil() == null)) {
       return notObserved("No member presented a certificate.");
     }
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EtcdReason.VALID,
         "The certificates that members presented are valid for more than %d days."
             .formatted(Rules.CERTIFICATE_EXPIRING.toDays()));

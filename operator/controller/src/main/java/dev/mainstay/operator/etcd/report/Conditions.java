@@ -15,10 +15,10 @@ import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.Disruption;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.List;
 
 /**
@@ -26,9 +26,10 @@ import java.util.List;
  * left out would keep its old value.
  */
 public final class Conditions {
-  private static final Line OBSERVING =
-      new Line(Truth.FALSE, EtcdReason.OBSERVING, "Members are monitored.");
-  private static final Line NOT_STALLED = new Line(Truth.FALSE, EtcdReason.NOT_STALLED, "");
+  private static final ConditionResult OBSERVING =
+      new ConditionResult(ConditionStatus.FALSE, EtcdReason.OBSERVING, "Members are monitored.");
+  private static final ConditionResult NOT_STALLED =
+      new ConditionResult(ConditionStatus.FALSE, EtcdReason.NOT_STALLED, "");
 
   private Conditions() {}
 
@@ -56,14 +57,18 @@ public final class Conditions {
       boolean stalled,
       boolean paused,
       String summary) {
-    set.put(READY, Truth.UNKNOWN, reason, summary);
-    set.put(QUORUM_AVAILABLE, Truth.UNKNOWN, reason, summary);
-    set.put(FAULT_TOLERANT, Truth.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
+    set.put(READY, ConditionStatus.UNKNOWN, reason, summary);
+    set.put(QUORUM_AVAILABLE, ConditionStatus.UNKNOWN, reason, summary);
+    set.put(FAULT_TOLERANT, ConditionStatus.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
     MemberConditions.putUnknown(set, summary);
-    set.put(STALLED, stalled ? new Line(Truth.TRUE, reason, summary) : NOT_STALLED);
+    set.put(
+        STALLED,
+        stalled ? new ConditionResult(ConditionStatus.TRUE, reason, summary) : NOT_STALLED);
     set.put(
         RECONCILING,
-        reason == EtcdReason.FIRST_PROBES ? new Line(Truth.TRUE, reason, summary) : OBSERVING);
+        reason == EtcdReason.FIRST_PROBES
+            ? new ConditionResult(ConditionStatus.TRUE, reason, summary)
+            : OBSERVING);
     return putCommon(set, disruption, paused);
   }
 
@@ -73,29 +78,34 @@ public final class Conditions {
     set.put(
         PAUSED,
         paused
-            ? new Line(
-                Truth.TRUE,
+            ? new ConditionResult(
+                ConditionStatus.TRUE,
                 EtcdReason.PAUSED_BY_USER,
                 "spec.paused is true: no Events are recorded.")
-            : new Line(Truth.FALSE, EtcdReason.NOT_PAUSED, ""));
+            : new ConditionResult(ConditionStatus.FALSE, EtcdReason.NOT_PAUSED, ""));
     return set.toList();
   }
 
-  private static Line ready(TopologyView view, String summary) {
+  private static ConditionResult ready(TopologyView view, String summary) {
     return switch (view.state()) {
-      case Healthy, Degraded, AtRisk -> new Line(Truth.TRUE, reason(view.state()), summary);
-      case ReadOnly, QuorumLost, SplitBrain -> new Line(Truth.FALSE, reason(view.state()), summary);
-      case Unknown -> new Line(Truth.UNKNOWN, EtcdReason.PROBE_FAILED, summary);
+      case Healthy, Degraded, AtRisk ->
+          new ConditionResult(ConditionStatus.TRUE, reason(view.state()), summary);
+      case ReadOnly, QuorumLost, SplitBrain ->
+          new ConditionResult(ConditionStatus.FALSE, reason(view.state()), summary);
+      case Unknown ->
+          new ConditionResult(ConditionStatus.UNKNOWN, EtcdReason.PROBE_FAILED, summary);
     };
   }
 
-  private static Line quorumAvailable(TopologyView view, String summary) {
+  private static ConditionResult quorumAvailable(TopologyView view, String summary) {
     return switch (view.state()) {
       case Healthy, Degraded, AtRisk, ReadOnly ->
-          new Line(Truth.TRUE, EtcdReason.QUORATE, quorumText(view));
-      case QuorumLost -> new Line(Truth.FALSE, EtcdReason.QUORUM_LOST, summary);
-      case SplitBrain -> new Line(Truth.UNKNOWN, EtcdReason.SPLIT_BRAIN, summary);
-      case Unknown -> new Line(Truth.UNKNOWN, unknownReason(view), summary);
+          new ConditionResult(ConditionStatus.TRUE, EtcdReason.QUORATE, quorumText(view));
+      case QuorumLost ->
+          new ConditionResult(ConditionStatus.FALSE, EtcdReason.QUORUM_LOST, summary);
+      case SplitBrain ->
+          new ConditionResult(ConditionStatus.UNKNOWN, EtcdReason.SPLIT_BRAIN, summary);
+      case Unknown -> new ConditionResult(ConditionStatus.UNKNOWN, unknownReason(view), summary);
     };
   }
 
@@ -105,28 +115,32 @@ public final class Conditions {
         .orElse("A linearizable read succeeded.");
   }
 
-  private static Line faultTolerant(TopologyView view, String summary) {
+  private static ConditionResult faultTolerant(TopologyView view, String summary) {
     // The state follows a missing voter at once, but its consequences need two rounds with a
     // quorum.
     if ((view.state() == State.Degraded || view.state() == State.AtRisk)
         && view.quorum().filter(q -> q.participating() < q.voters()).isPresent()
         && !view.troubles().has(Concern.VOTER_MISSING)) {
       return view.troubles().raw().contains(Concern.BELOW_MINIMUM)
-          ? new Line(Truth.FALSE, shortage(view), summary)
-          : new Line(Truth.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
+          ? new ConditionResult(ConditionStatus.FALSE, shortage(view), summary)
+          : new ConditionResult(ConditionStatus.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
     }
     return switch (view.state()) {
-      case Healthy, Degraded -> new Line(Truth.TRUE, EtcdReason.TOLERANCE_SUFFICIENT, summary);
+      case Healthy, Degraded ->
+          new ConditionResult(ConditionStatus.TRUE, EtcdReason.TOLERANCE_SUFFICIENT, summary);
       case AtRisk, ReadOnly -> {
         if (view.troubles().has(Concern.BELOW_MINIMUM)) {
-          yield new Line(Truth.FALSE, shortage(view), summary);
+          yield new ConditionResult(ConditionStatus.FALSE, shortage(view), summary);
         }
         yield view.troubles().has(Concern.ZONE_LOSS)
-            ? new Line(Truth.FALSE, EtcdReason.ZONE_LOSS, summary)
-            : new Line(Truth.TRUE, EtcdReason.TOLERANCE_SUFFICIENT, summary);
+            ? new ConditionResult(
+                ConditionStatus.FALSE, EtcdReason.ZONE_SINGLE_POINT_OF_FAILURE, summary)
+            : new ConditionResult(ConditionStatus.TRUE, EtcdReason.TOLERANCE_SUFFICIENT, summary);
       }
-      case QuorumLost -> new Line(Truth.FALSE, EtcdReason.TOLERANCE_EXHAUSTED, summary);
-      case Unknown, SplitBrain -> new Line(Truth.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
+      case QuorumLost ->
+          new ConditionResult(ConditionStatus.FALSE, EtcdReason.TOLERANCE_EXHAUSTED, summary);
+      case Unknown, SplitBrain ->
+          new ConditionResult(ConditionStatus.UNKNOWN, EtcdReason.MEMBERS_UNKNOWN, summary);
     };
   }
 
@@ -143,11 +157,11 @@ public final class Conditions {
         : EtcdReason.TOLERANCE_EXHAUSTED;
   }
 
-  private static Line stalled(TopologyView view, String summary) {
+  private static ConditionResult stalled(TopologyView view, String summary) {
     Obstacle obstacle = view.state() == State.Unknown ? view.latest().obstacle() : Obstacle.NONE;
     return switch (obstacle) {
       case CREDENTIALS_MISSING, CREDENTIALS_REJECTED, NO_MEMBERS_LISTED, NO_TARGETS ->
-          new Line(Truth.TRUE, unknownReason(view), summary);
+          new ConditionResult(ConditionStatus.TRUE, unknownReason(view), summary);
       case NONE, NOT_PROBED, VIEWS_DIFFER, UNREACHABLE -> NOT_STALLED;
     };
   }
@@ -157,7 +171,7 @@ public final class Conditions {
       case CREDENTIALS_MISSING -> EtcdReason.CREDENTIALS_MISSING;
       case CREDENTIALS_REJECTED -> EtcdReason.CREDENTIALS_REJECTED;
       case NO_MEMBERS_LISTED -> EtcdReason.NO_MEMBERS_LISTED;
-      case NO_TARGETS -> EtcdReason.NO_NODES;
+      case NO_TARGETS -> EtcdReason.NO_NODES_SELECTED;
       case NOT_PROBED -> EtcdReason.FIRST_PROBES;
       case VIEWS_DIFFER -> EtcdReason.VIEWS_DIFFER;
       case NONE, UNREACHABLE -> EtcdReason.UNREACHABLE;

@@ -10,7 +10,7 @@ import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.TopologyView.Leader;
 import dev.mainstay.operator.status.ConditionType;
@@ -249,7 +249,7 @@ public final class EtcdMetrics {
   }
 
   /** Tags of one member. A member without a name is tagged with its id. */
-  private static Tags tags(Finding finding) {
+  private static Tags tags(MemberResult finding) {
     Member member = finding.member();
     String name = member.name().isEmpty() ? Member.hex(member.id()) : member.name();
     return Tags.of("member", name, "node", finding.node() == null ? "" : finding.node());

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.etcd.report;
 
-import static dev.mainstay.operator.etcd.quorum.Finding.titles;
+import static dev.mainstay.operator.etcd.quorum.MemberResult.titles;
 import static dev.mainstay.operator.status.ConditionType.ALARMS_CLEAR;
 import static dev.mainstay.operator.status.ConditionType.CERTIFICATES_VALID;
 import static dev.mainstay.operator.status.ConditionType.MEMBERSHIP_CONSISTENT;
@@ -12,18 +12,18 @@ import static dev.mainstay.operator.status.ConditionType.VERSIONS_SUPPORTED;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.RaftLag;
 import dev.mainstay.operator.etcd.client.Member;
+import dev.mainstay.operator.etcd.quorum.ActiveConcerns;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Concern;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
-import dev.mainstay.operator.etcd.quorum.Troubles;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
 import dev.mainstay.operator.etcd.safety.Disruption;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  */
 final class MemberConditions {
   private final TopologyView view;
-  private final Troubles troubles;
+  private final ActiveConcerns troubles;
 
   private MemberConditions(TopologyView view) {
     this.view = view;
@@ -44,7 +44,7 @@ final class MemberConditions {
     var conditions = new MemberConditions(view);
     set.put(CERTIFICATES_VALID, CertificateCondition.of(view));
     if (view.state() == State.Unknown
-        && view.latest().findings().stream().noneMatch(Finding::answered)) {
+        && view.latest().findings().stream().noneMatch(MemberResult::answered)) {
       putSilent(set, "No member answered.");
       return;
     }
@@ -67,20 +67,20 @@ final class MemberConditions {
    * expired certificate.
    */
   private static void putSilent(ConditionSet set, String why) {
-    set.put(MEMBERS_HEALTHY, Truth.UNKNOWN, EtcdReason.PARTIAL_OBSERVATION, why);
-    set.put(MEMBERSHIP_CONSISTENT, Truth.UNKNOWN, EtcdReason.VIEW_UNAVAILABLE, why);
+    set.put(MEMBERS_HEALTHY, ConditionStatus.UNKNOWN, EtcdReason.PARTIAL_OBSERVATION, why);
+    set.put(MEMBERSHIP_CONSISTENT, ConditionStatus.UNKNOWN, EtcdReason.VIEW_UNAVAILABLE, why);
     set.put(ALARMS_CLEAR, notObserved(why));
     set.put(STORAGE_HEALTHY, notObserved(why));
     set.put(PERFORMANCE_HEALTHY, notObserved(why));
     set.put(VERSIONS_SUPPORTED, notObserved(why));
   }
 
-  static Line notObserved(String why) {
-    return new Line(Truth.UNKNOWN, EtcdReason.NOT_OBSERVED, why);
+  static ConditionResult notObserved(String why) {
+    return new ConditionResult(ConditionStatus.UNKNOWN, EtcdReason.NOT_OBSERVED, why);
   }
 
-  private Line membersHealthy() {
-    List<Finding> bad = view.findings().stream().filter(f -> !f.good()).toList();
+  private ConditionResult membersHealthy() {
+    List<MemberResult> bad = view.findings().stream().filter(f -> !f.good()).toList();
     if (!bad.isEmpty()) {
       EtcdReason reason =
           switch (bad.getFirst().health()) {
@@ -90,8 +90,10 @@ final class MemberConditions {
             case Unstarted -> EtcdReason.MEMBER_UNSTARTED;
             case ReadFailed, Participating, Replicating -> EtcdReason.PARTIAL_OBSERVATION;
           };
-      return new Line(
-          reason == EtcdReason.PARTIAL_OBSERVATION ? Truth.UNKNOWN : Truth.FALSE,
+      return new ConditionResult(
+          reason == EtcdReason.PARTIAL_OBSERVATION
+              ? ConditionStatus.UNKNOWN
+              : ConditionStatus.FALSE,
           reason,
           bad.stream()
               .map(f -> f.title() + ": " + f.message() + ".")
@@ -99,36 +101,38 @@ final class MemberConditions {
     }
     if (troubles.has(Concern.LINK_BROKEN)) {
       String links = view.links().describe(view.latest());
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EtcdReason.LINK_BROKEN,
           (links.isEmpty() ? "Not all members reach each other" : links)
               + ". They need that to elect a leader. Check port 2380 between them.");
     }
-    List<Finding> lagging =
+    List<MemberResult> lagging =
         view.findings().stream()
             .filter(f -> view.lag(f) == RaftLag.Behind || view.lag(f) == RaftLag.Stuck)
             .toList();
     if (!lagging.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           EtcdReason.RAFT_LAGGING,
           "%s: more than %d raft log entries behind for %d s. Check disk and network there."
               .formatted(titles(lagging), Rules.RAFT_LAG, Rules.DEFAULT_HOLD.toSeconds()));
     }
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EtcdReason.ALL_PARTICIPATING,
         "All voters participate, and all learners replicate.");
   }
 
-  private Line membershipConsistent() {
+  private ConditionResult membershipConsistent() {
     if (view.state() == State.SplitBrain) {
       return inconsistent(EtcdReason.CLUSTER_ID_MISMATCH, "Members of different clusters answer.");
     }
     if (view.latest().membership().members().isEmpty()) {
-      return new Line(
-          Truth.UNKNOWN, EtcdReason.VIEW_UNAVAILABLE, "No member reported the member list.");
+      return new ConditionResult(
+          ConditionStatus.UNKNOWN,
+          EtcdReason.VIEW_UNAVAILABLE,
+          "No member reported the member list.");
     }
     if (troubles.has(Concern.VIEWS_DIFFER) || view.latest().membership().contested()) {
       return inconsistent(
@@ -169,27 +173,28 @@ final class MemberConditions {
           "An even number of voters tolerates no more failures than one voter fewer: use an odd"
               + " number, or set spec.expectations.allowEven.");
     }
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EtcdReason.IN_SYNC,
         "The members that answer agree on the member list, and it has no lasting mismatch with the"
             + " nodes.");
   }
 
-  private static Line inconsistent(EtcdReason reason, String message) {
-    return new Line(Truth.FALSE, reason, message);
+  private static ConditionResult inconsistent(EtcdReason reason, String message) {
+    return new ConditionResult(ConditionStatus.FALSE, reason, message);
   }
 
-  private Line alarmsClear() {
+  private ConditionResult alarmsClear() {
     if (view.findings().stream().allMatch(f -> f.status() == null)) {
       return notObserved(Disruption.NO_STATUS);
     }
     List<Alarm> alarms = troubles.alarms();
     if (alarms.isEmpty()) {
-      return new Line(Truth.TRUE, EtcdReason.NO_ALARMS, "etcd has no active alarm.");
+      return new ConditionResult(
+          ConditionStatus.TRUE, EtcdReason.NO_ALARMS, "etcd has no active alarm.");
     }
-    return new Line(
-        Truth.FALSE,
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         troubles.alarmed(Alarm.Kind.CORRUPT) ? EtcdReason.CORRUPT : EtcdReason.NO_SPACE,
         alarms.stream().map(this::sentence).collect(Collectors.joining(" ")) + " " + alarmAdvice());
   }
@@ -210,7 +215,7 @@ final class MemberConditions {
             ? "an unidentified member"
             : view.findings().stream()
                 .filter(f -> f.member().id() == alarm.memberId())
-                .map(Finding::title)
+                .map(MemberResult::title)
                 .findFirst()
                 .orElse("member " + Member.hex(alarm.memberId()));
     return switch (alarm.kind()) {
@@ -219,16 +224,18 @@ final class MemberConditions {
     };
   }
 
-  private Line versionsSupported() {
+  private ConditionResult versionsSupported() {
     if (view.findings().stream().allMatch(f -> f.version().isEmpty())) {
       return notObserved("No member reported its version.");
     }
     return view.mixedVersions()
-        ? new Line(
-            Truth.FALSE,
+        ? new ConditionResult(
+            ConditionStatus.FALSE,
             EtcdReason.MIXED_VERSIONS,
             "The members run different minor versions: finish the upgrade, one member at a time.")
-        : new Line(
-            Truth.TRUE, EtcdReason.UNIFORM, "The members that answer run one minor version.");
+        : new ConditionResult(
+            ConditionStatus.TRUE,
+            EtcdReason.UNIFORM,
+            "The members that answer run one minor version.");
   }
 }

@@ -9,8 +9,8 @@ import dev.mainstay.api.v1alpha1.MemberStatus.AlarmType;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.quorum.Assessment.Place;
-import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -52,7 +52,7 @@ final class MemberStatuses {
       return null;
     }
     String id = Member.hex(leader.id());
-    Optional<Finding> member =
+    Optional<MemberResult> member =
         view.findings().stream().filter(f -> f.member().id() == leader.id()).findFirst();
     LeaderStatus known = leaderBefore;
     // Another replica may have seen this leader earlier. Then its time is kept.
@@ -63,7 +63,7 @@ final class MemberStatuses {
     return new LeaderStatus(
         id,
         member.map(f -> f.member().name()).orElse(null),
-        member.map(Finding::node).orElse(null),
+        member.map(MemberResult::node).orElse(null),
         leader.term(),
         since);
   }
@@ -92,7 +92,7 @@ final class MemberStatuses {
     return nodes.isEmpty() ? null : nodes;
   }
 
-  private MemberStatus member(Finding finding) {
+  private MemberStatus member(MemberResult finding) {
     Member member = finding.member();
     String id = Member.hex(member.id());
     String since =
@@ -142,7 +142,7 @@ final class MemberStatuses {
     return own.isEmpty() ? null : own;
   }
 
-  private OrphanMember orphan(Finding finding) {
+  private OrphanMember orphan(MemberResult finding) {
     Member member = finding.member();
     Optional<Quorum> quorum = view.quorum().filter(q -> view.latest().quorate());
     boolean removable =

@@ -4,13 +4,13 @@ import dev.mainstay.operator.etcd.client.Latency;
 import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Concern;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -27,34 +27,35 @@ final class PerformanceCondition {
     this.performance = view.latest().performance();
   }
 
-  static Line of(TopologyView view) {
+  static ConditionResult of(TopologyView view) {
     return new PerformanceCondition(view).line();
   }
 
-  private Line line() {
+  private ConditionResult line() {
     Map<EtcdReason, String> problems = problems();
     if (!problems.isEmpty()) {
       EtcdReason worst = problems.keySet().iterator().next(); // EtcdReason declares the worst first
-      return new Line(Truth.FALSE, worst, String.join(" ", problems.values()));
+      return new ConditionResult(ConditionStatus.FALSE, worst, String.join(" ", problems.values()));
     }
-    List<Finding> answering = view.findings().stream().filter(f -> f.status() != null).toList();
+    List<MemberResult> answering =
+        view.findings().stream().filter(f -> f.status() != null).toList();
     if (answering.isEmpty()) {
       return MemberConditions.notObserved("No member reported its status.");
     }
-    List<Finding> unmeasured =
+    List<MemberResult> unmeasured =
         answering.stream().filter(f -> !performance.measured(f.member().id())).toList();
     if (!unmeasured.isEmpty()) {
-      return new Line(
-          Truth.UNKNOWN,
+      return new ConditionResult(
+          ConditionStatus.UNKNOWN,
           EtcdReason.METRICS_UNAVAILABLE,
           ("%s: two consecutive metrics samples are not available, so disk and network latencies"
                       + " are unknown; the")
-                  .formatted(Finding.titles(unmeasured))
+                  .formatted(MemberResult.titles(unmeasured))
               + " leader is stable. A member is measured a minute after its start; k3s and RKE2 serve"
               + " no metrics on the client port. The operator's log has the error.");
     }
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EtcdReason.NOMINAL,
         "The leader is stable; disks and network of the members that answer are fast enough.");
   }
@@ -102,7 +103,7 @@ final class PerformanceCondition {
       String what,
       String remedy) {
     List<String> where = new ArrayList<>();
-    for (Finding finding : view.findings()) {
+    for (MemberResult finding : view.findings()) {
       List<Latency> slow = performance.slow(finding.member().id(), kind);
       if (!slow.isEmpty()) {
         where.add(name(finding) + peers(slow));
@@ -140,7 +141,7 @@ final class PerformanceCondition {
   }
 
   /** The name of the node. The name of the member is added if it is a different one. */
-  private static String name(Finding finding) {
+  private static String name(MemberResult finding) {
     String member = finding.member().name();
     return finding.title().equals(member) || member.isEmpty()
         ? finding.title()

@@ -12,7 +12,7 @@ import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.operator.etcd.backup.BackupReport;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.Disruption;
@@ -20,10 +20,10 @@ import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Timestamps;
-import dev.mainstay.operator.status.Truth;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -153,7 +153,7 @@ public final class StatusFactory {
     return status.withBackup(
         status.backup(),
         new ConditionSet(all, generation, clock)
-            .put(ConditionType.STALLED, Truth.TRUE, reason, message)
+            .put(ConditionType.STALLED, ConditionStatus.TRUE, reason, message)
             .toList());
   }
 

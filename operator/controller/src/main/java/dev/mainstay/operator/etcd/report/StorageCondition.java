@@ -1,24 +1,24 @@
 package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.operator.etcd.quorum.Concern;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** The condition StorageHealthy: warns before a database file reaches the limit of etcd. */
 record StorageCondition(TopologyView view) {
 
-  static Line of(TopologyView view) {
+  static ConditionResult of(TopologyView view) {
     return new StorageCondition(view).line();
   }
 
-  private Line line() {
+  private ConditionResult line() {
     if (view.findings().stream().allMatch(f -> f.status() == null)) {
       return MemberConditions.notObserved("No member reported its status.");
     }
@@ -49,14 +49,14 @@ record StorageCondition(TopologyView view) {
               + ifSafe("Defragment, followers first."));
     }
     if (any(Storage::quotaUnknown)) {
-      return new Line(
-          Truth.UNKNOWN,
+      return new ConditionResult(
+          ConditionStatus.UNKNOWN,
           EtcdReason.QUOTA_UNKNOWN,
           "%s: the quota is not known. %s A larger file gets no warning."
               .formatted(titles(Storage::quotaUnknown), Storage.ASSUMPTION));
     }
-    return new Line(
-        Truth.TRUE,
+    return new ConditionResult(
+        ConditionStatus.TRUE,
         EtcdReason.WITHIN_QUOTA,
         "Every member that answers uses less than %d %% of its quota."
             .formatted(Storage.HIGH_PERCENT));
@@ -70,8 +70,8 @@ record StorageCondition(TopologyView view) {
     return any(limit.and(Storage::quotaUnknown)) ? " " + Storage.ASSUMPTION : "";
   }
 
-  private static Line unhealthy(EtcdReason reason, String message) {
-    return new Line(Truth.FALSE, reason, message);
+  private static ConditionResult unhealthy(EtcdReason reason, String message) {
+    return new ConditionResult(ConditionStatus.FALSE, reason, message);
   }
 
   private boolean any(Predicate<Storage> limit) {
@@ -79,10 +79,10 @@ record StorageCondition(TopologyView view) {
   }
 
   private String titles(Predicate<Storage> limit) {
-    return Finding.titles(over(limit));
+    return MemberResult.titles(over(limit));
   }
 
-  private List<Finding> over(Predicate<Storage> limit) {
+  private List<MemberResult> over(Predicate<Storage> limit) {
     return view.findings().stream().filter(f -> view.storage(f).filter(limit).isPresent()).toList();
   }
 }

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.report;
 
-import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.Reasons;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.StateMessage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ final class Summary {
         view.links().interrupted().unconfirmed().isEmpty()
             ? ""
             : " After an interruption, the links between followers count once all their heartbeats arrive again.";
-    return numbers + consequence(view) + links + " " + Reasons.of(view);
+    return numbers + consequence(view) + links + " " + StateMessage.of(view);
   }
 
   /**
@@ -66,7 +66,7 @@ final class Summary {
   /** The lowest version among the members that answer; null if no version is known. */
   static @Nullable String lowestVersion(TopologyView view) {
     return view.findings().stream()
-        .map(Finding::version)
+        .map(MemberResult::version)
         .filter(v -> !v.isEmpty() && v.length() <= 32)
         .min(Comparator.comparing(Summary::numbers, Arrays::compare))
         .orElse(null);

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.safety;
 
 import dev.mainstay.operator.etcd.client.MemberMetrics;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import java.time.Duration;
 import java.util.HashMap;
@@ -49,7 +49,7 @@ public record Absences(
     }
   }
 
-  public Absence of(Finding member) {
+  public Absence of(MemberResult member) {
     return members.getOrDefault(member.member().id(), Absence.NEW);
   }
 
@@ -57,7 +57,7 @@ public record Absences(
     Map<Long, Absence> absent = new HashMap<>();
     Map<Long, Map<Long, Long>> counters = new HashMap<>();
     Set<Long> withNode = new HashSet<>();
-    for (Finding member : seen.view().latest().findings()) {
+    for (MemberResult member : seen.view().latest().findings()) {
       long id = member.member().id();
       Reading reading = pages(seen).get(id);
       counters.put(
@@ -76,7 +76,7 @@ public record Absences(
         Map.copyOf(absent), Map.copyOf(counters), Set.copyOf(withNode), seen.seen().nanos());
   }
 
-  private Absence next(EtcdFacts seen, Finding member) {
+  private Absence next(EtcdFacts seen, MemberResult member) {
     Absence before = of(member);
     boolean lives = showsLife(seen, member);
     Duration silent = before.silent();
@@ -93,7 +93,7 @@ public record Absences(
   }
 
   /** Why the member is not proven dead. {@code seen} may be one round newer than this record. */
-  public Optional<String> doubt(EtcdFacts seen, Finding member) {
+  public Optional<String> doubt(EtcdFacts seen, MemberResult member) {
     if (!witnessed(seen)) {
       return Optional.of(Liveness.PEERS_UNKNOWN.evidence() + ".");
     }
@@ -109,7 +109,7 @@ public record Absences(
     return pages(seen).containsKey(seen.view().latest().leaderId());
   }
 
-  private boolean showsLife(EtcdFacts seen, Finding member) {
+  private boolean showsLife(EtcdFacts seen, MemberResult member) {
     Liveness life = Liveness.of(seen, member);
     return life == Liveness.ANSWERS
         || life == Liveness.SPEAKS_TLS

@@ -1,6 +1,6 @@
 package dev.mainstay.operator.etcd.safety;
 
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Quorum;
 import dev.mainstay.operator.status.Excerpt;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class Defragmentation {
   }
 
   /** Names the first member that tells an unsafe version, and says what to do instead. */
-  public static Optional<String> warning(List<Finding> members) {
+  public static Optional<String> warning(List<MemberResult> members) {
     return members.stream()
         .filter(member -> !member.version().isEmpty())
         .flatMap(member -> risk(member.version()).map(risk -> member.title() + " " + risk).stream())

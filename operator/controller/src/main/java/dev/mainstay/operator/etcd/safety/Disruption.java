@@ -3,16 +3,16 @@ package dev.mainstay.operator.etcd.safety;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.DisruptionRule.Objection;
 import dev.mainstay.operator.etcd.safety.DisruptionRule.Ruling;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ControlPlaneComponent;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
-import dev.mainstay.operator.status.Truth;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +33,11 @@ import org.jspecify.annotations.Nullable;
  * @param safeMembers ids of the members that may be taken down, alone or with their node
  */
 public record Disruption(
-    Truth allowed, EtcdReason reason, String message, List<String> nodes, Set<Long> safeMembers) {
+    ConditionStatus allowed,
+    EtcdReason reason,
+    String message,
+    List<String> nodes,
+    Set<Long> safeMembers) {
   public static final String NO_STATUS =
       "No voter reported its status, so etcd's alarms are not known. If etcd has users, give the"
           + " certificate's user the role root, or use etcd 3.6.12 or newer.";
@@ -48,13 +52,13 @@ public record Disruption(
 
   /** For the time in which the state of etcd is not known. */
   public static Disruption unknown(String why) {
-    return none(Truth.UNKNOWN, EtcdReason.QUORUM_UNKNOWN, why);
+    return none(ConditionStatus.UNKNOWN, EtcdReason.QUORUM_UNKNOWN, why);
   }
 
   /** For a round that is so old that the next one is overdue. */
   static Disruption overdue() {
     return none(
-        Truth.UNKNOWN,
+        ConditionStatus.UNKNOWN,
         EtcdReason.STALE_OBSERVATION,
         "the next etcd probe is overdue. Check the operator's pods.");
   }
@@ -80,10 +84,10 @@ public record Disruption(
   }
 
   private static Optional<Disruption> refused(EtcdReason reason, String why) {
-    return Optional.of(none(Truth.FALSE, reason, why));
+    return Optional.of(none(ConditionStatus.FALSE, reason, why));
   }
 
-  private static Disruption none(Truth allowed, EtcdReason reason, String why) {
+  private static Disruption none(ConditionStatus allowed, EtcdReason reason, String why) {
     return new Disruption(
         allowed, reason, "No node may be taken down: " + why, List.of(), Set.of());
   }
@@ -99,7 +103,7 @@ public record Disruption(
     return own.equals(nodes) && left.equals(safeMembers)
         ? this
         : new Disruption(
-            Truth.FALSE,
+            ConditionStatus.FALSE,
             EtcdReason.NODE_CORDONED,
             "No other node may be taken down while %s has the permit of the drain guard."
                 .formatted(node),
@@ -122,7 +126,7 @@ public record Disruption(
 
   public EtcdTopologyStatus.Disruption toStatus(@Nullable Instant validUntil) {
     return new EtcdTopologyStatus.Disruption(
-        allowed == Truth.TRUE,
+        allowed == ConditionStatus.TRUE,
         nodes,
         reason.text(),
         message,
@@ -200,7 +204,7 @@ public record Disruption(
   private static String addressProblems(List<Ruling> rulings) {
     return rulings.stream()
         .flatMap(ruling -> ruling.outlooks().stream())
-        .filter(outlook -> outlook.survives() != Truth.TRUE)
+        .filter(outlook -> outlook.survives() != ConditionStatus.TRUE)
         .map(Outlook::message)
         .distinct()
         .sorted()
@@ -228,8 +232,8 @@ public record Disruption(
                 + " etcd-expose-metrics).");
   }
 
-  private static String members(TopologyView view, Predicate<Finding> wanted) {
-    return Finding.titles(view.latest().findings().stream().filter(wanted).toList());
+  private static String members(TopologyView view, Predicate<MemberResult> wanted) {
+    return MemberResult.titles(view.latest().findings().stream().filter(wanted).toList());
   }
 
   private static String titles(List<Ruling> rulings, String separator) {

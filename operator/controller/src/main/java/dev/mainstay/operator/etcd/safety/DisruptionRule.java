@@ -1,15 +1,15 @@
 package dev.mainstay.operator.etcd.safety;
 
 import dev.mainstay.operator.etcd.quorum.Electorate;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Placement;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.ComponentHealth;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ControlPlaneComponent;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Truth;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,22 +23,22 @@ import org.jspecify.annotations.Nullable;
 final class DisruptionRule {
   /** What stands against taking a node down, the most serious first. */
   enum Objection {
-    QUORUM(Truth.FALSE, EtcdReason.TOLERANCE_EXHAUSTED),
-    UNMATCHED(Truth.FALSE, EtcdReason.MEMBER_WITHOUT_NODE),
-    LINK_BROKEN(Truth.FALSE, EtcdReason.LINK_BROKEN),
-    CORDON(Truth.FALSE, EtcdReason.NODE_CORDONED),
-    ADDRESS(Truth.FALSE, EtcdReason.ADDRESS_NOT_REDUNDANT),
-    COMPONENT(Truth.FALSE, EtcdReason.COMPONENT_NOT_REDUNDANT),
-    ALARMS_UNKNOWN(Truth.UNKNOWN, EtcdReason.ALARMS_UNKNOWN),
-    LINKS_UNKNOWN(Truth.UNKNOWN, EtcdReason.LINKS_UNKNOWN),
-    ADDRESS_UNKNOWN(Truth.UNKNOWN, EtcdReason.ADDRESS_UNKNOWN),
-    SETTLING(Truth.FALSE, EtcdReason.SETTLING),
-    NONE(Truth.TRUE, EtcdReason.TOLERANCE_AVAILABLE);
+    QUORUM(ConditionStatus.FALSE, EtcdReason.TOLERANCE_EXHAUSTED),
+    UNMATCHED(ConditionStatus.FALSE, EtcdReason.MEMBER_WITHOUT_NODE),
+    LINK_BROKEN(ConditionStatus.FALSE, EtcdReason.LINK_BROKEN),
+    CORDON(ConditionStatus.FALSE, EtcdReason.NODE_CORDONED),
+    ADDRESS(ConditionStatus.FALSE, EtcdReason.ADDRESS_NOT_REDUNDANT),
+    COMPONENT(ConditionStatus.FALSE, EtcdReason.COMPONENT_NOT_REDUNDANT),
+    ALARMS_UNKNOWN(ConditionStatus.UNKNOWN, EtcdReason.ALARMS_UNKNOWN),
+    LINKS_UNKNOWN(ConditionStatus.UNKNOWN, EtcdReason.LINKS_UNKNOWN),
+    ADDRESS_UNKNOWN(ConditionStatus.UNKNOWN, EtcdReason.ADDRESS_UNKNOWN),
+    SETTLING(ConditionStatus.FALSE, EtcdReason.SETTLING),
+    NONE(ConditionStatus.TRUE, EtcdReason.TOLERANCE_AVAILABLE);
 
-    final Truth allowed;
+    final ConditionStatus allowed;
     final EtcdReason reason;
 
-    Objection(Truth allowed, EtcdReason reason) {
+    Objection(ConditionStatus allowed, EtcdReason reason) {
       this.allowed = allowed;
       this.reason = reason;
     }
@@ -100,7 +100,7 @@ final class DisruptionRule {
       rulings.add(new Ruling(node, node, members, objection, outlooks));
     }
     List<String> possible = placement.nodes().stream().filter(placement::mayHide).toList();
-    for (Finding member : placement.unmatched()) {
+    for (MemberResult member : placement.unmatched()) {
       Electorate others = all.without(placement.machineOf(member));
       Set<String> nodes = member.good() ? Set.copyOf(possible) : Set.of();
       List<Outlook> outlooks = outlooks(nodes);
@@ -138,7 +138,7 @@ final class DisruptionRule {
     if (!placement.survives(others, union(lost, leaving))) {
       return Objection.CORDON;
     }
-    if (any(outlooks, Truth.FALSE)) {
+    if (any(outlooks, ConditionStatus.FALSE)) {
       return Objection.ADDRESS;
     }
     if (possible.stream().anyMatch(node -> !onlyOn(node).isEmpty())) {
@@ -150,7 +150,7 @@ final class DisruptionRule {
     if (!placement.survives(proven, union(lost, leaving))) {
       return Objection.LINKS_UNKNOWN;
     }
-    if (any(outlooks, Truth.UNKNOWN)) {
+    if (any(outlooks, ConditionStatus.UNKNOWN)) {
       return Objection.ADDRESS_UNKNOWN;
     }
     boolean settled =
@@ -162,7 +162,7 @@ final class DisruptionRule {
     return settled ? Objection.NONE : Objection.SETTLING;
   }
 
-  private static boolean any(List<Outlook> outlooks, Truth survives) {
+  private static boolean any(List<Outlook> outlooks, ConditionStatus survives) {
     return outlooks.stream().anyMatch(outlook -> outlook.survives() == survives);
   }
 

@@ -1,13 +1,13 @@
 package dev.mainstay.operator.etcd.safety;
 
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.DisruptionRule.Objection;
 import dev.mainstay.operator.etcd.safety.DisruptionRule.Ruling;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Truth;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
 
   private static final OfNode UNSEEN =
       new OfNode(
-          Truth.UNKNOWN,
+          ConditionStatus.UNKNOWN,
           EtcdReason.QUORUM_UNKNOWN,
           "The probes have no result for this node.",
           false,
@@ -46,7 +46,7 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
    * @param memberOut whether its member has been out, or removed, in all recent rounds
    */
   public record OfNode(
-      Truth safe, EtcdReason reason, String message, boolean spare, boolean memberOut) {}
+      ConditionStatus safe, EtcdReason reason, String message, boolean spare, boolean memberOut) {}
 
   public OfNode of(String node) {
     return nodes.getOrDefault(node, UNSEEN);
@@ -62,7 +62,7 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
   }
 
   /** The members that are known to run on this node. */
-  public List<Finding> members(String node) {
+  public List<MemberResult> members(String node) {
     return view.latest().findings().stream().filter(f -> node.equals(f.node())).toList();
   }
 
@@ -100,10 +100,10 @@ public record DrainSafety(TopologyView view, long round, Map<String, OfNode> nod
   }
 
   private static String remedy(TopologyView view) {
-    List<Finding> down =
+    List<MemberResult> down =
         view.latest().findings().stream().filter(f -> !f.good() && !f.member().learner()).toList();
     return down.isEmpty()
         ? " etcd has too few voters on other nodes: add a member."
-        : " Repair these members first: %s.".formatted(Finding.titles(down));
+        : " Repair these members first: %s.".formatted(MemberResult.titles(down));
   }
 }

@@ -3,8 +3,8 @@ package dev.mainstay.operator.etcd.safety;
 import dev.mainstay.api.v1alpha1.MemberStatus.Role;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
-import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,27 +38,27 @@ public record EtcdFacts(
     return seen.view();
   }
 
-  public List<Finding> findings() {
+  public List<MemberResult> findings() {
     return view().findings();
   }
 
-  public Optional<Finding> finding(long memberId) {
+  public Optional<MemberResult> finding(long memberId) {
     return findings().stream().filter(f -> f.member().id() == memberId).findFirst();
   }
 
   /** A leader with a slow disk counts also while its own reads time out, as they often do. */
-  public Optional<Finding> leader() {
+  public Optional<MemberResult> leader() {
     return findings().stream()
         .filter(f -> f.role() == Role.Leader)
         .filter(f -> participates(f) || view().disks().isSlow(f.member().id()))
         .findFirst();
   }
 
-  public boolean isCordoned(Finding finding) {
+  public boolean isCordoned(MemberResult finding) {
     return finding.node() != null && cordoned.contains(finding.node());
   }
 
-  public static boolean participates(Finding finding) {
+  public static boolean participates(MemberResult finding) {
     return finding.vote() == Vote.PARTICIPATING;
   }
 }

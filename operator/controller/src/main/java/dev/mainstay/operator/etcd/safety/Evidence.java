@@ -1,15 +1,15 @@
 package dev.mainstay.operator.etcd.safety;
 
 import dev.mainstay.operator.etcd.quorum.Assessment;
-import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.Finding.Vote;
 import dev.mainstay.operator.etcd.quorum.Link;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import dev.mainstay.operator.etcd.quorum.Placement;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.ComponentHealth;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +40,7 @@ record Evidence(
         view.links().working(),
         leaving,
         placement.nodes().stream()
-            .filter(node -> addresses.ifLost(node, leaving).survives() == Truth.TRUE)
+            .filter(node -> addresses.ifLost(node, leaving).survives() == ConditionStatus.TRUE)
             .filter(node -> components.onlyOn(node, leaving).isEmpty())
             .collect(Collectors.toSet()),
         placement.nodes().stream()
@@ -50,7 +50,7 @@ record Evidence(
 
   private static boolean isOut(String node, Placement placement) {
     Assessment seen = placement.seen();
-    List<Finding> own = seen.findings().stream().filter(f -> node.equals(f.node())).toList();
+    List<MemberResult> own = seen.findings().stream().filter(f -> node.equals(f.node())).toList();
     boolean selected = seen.nodes().stream().anyMatch(fact -> fact.name().equals(node));
     return (selected || !own.isEmpty())
         && Stream.concat(own.stream(), placement.unmatched().stream())
@@ -58,7 +58,7 @@ record Evidence(
   }
 
   /** A member that only this replica cannot reach still votes, so its peers have to agree. */
-  private static boolean isOut(Finding member, Assessment seen) {
+  private static boolean isOut(MemberResult member, Assessment seen) {
     if (member.answered()) {
       return member.vote() == Vote.OUT;
     }

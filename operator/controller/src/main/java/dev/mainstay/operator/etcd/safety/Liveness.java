@@ -3,7 +3,7 @@ package dev.mainstay.operator.etcd.safety;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.quorum.Answer;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.Performance;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +30,7 @@ public enum Liveness {
   }
 
   /** Uses the last round, and not the published findings: one sign of life is enough. */
-  public static Liveness of(EtcdFacts seen, Finding member) {
+  public static Liveness of(EtcdFacts seen, MemberResult member) {
     long id = member.member().id();
     List<String> hosts =
         member.member().clientUrls().stream().flatMap(url -> Urls.host(url).stream()).toList();
@@ -51,7 +51,7 @@ public enum Liveness {
     if (!seen.targets().apiReachable()) {
       return NODES_UNKNOWN;
     }
-    Optional<Finding> leader = seen.leader();
+    Optional<MemberResult> leader = seen.leader();
     return leader.flatMap(l -> metrics.page(l.member().id())).isPresent() ? DEAD : PEERS_UNKNOWN;
   }
 

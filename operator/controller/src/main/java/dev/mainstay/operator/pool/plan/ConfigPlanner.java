@@ -6,7 +6,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.NodeStates;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.vrrp.plan.Timing;
 import java.util.ArrayList;
@@ -45,12 +45,12 @@ public final class ConfigPlanner {
     List<Instance> instances = new ArrayList<>();
     for (IpAddress address : addresses) {
       Optional<Instance> old = capacity.pool().config().flatMap(config -> config.instance(address));
-      List<Seat> seats =
+      List<PoolMember> seats =
           membership.members().stream()
               .flatMap(node -> seat(nodes, node, address, old).stream())
               .map(
                   seat ->
-                      new Seat(
+                      new PoolMember(
                           seat.node(),
                           seat.nic(),
                           seat.source(),
@@ -61,7 +61,7 @@ public final class ConfigPlanner {
     Set<String> seated =
         instances.stream()
             .flatMap(i -> i.seats().stream())
-            .map(Seat::node)
+            .map(PoolMember::node)
             .collect(Collectors.toSet());
     List<String> speakers = membership.speakers().stream().filter(seated::contains).toList();
     return new PoolConfig(
@@ -93,11 +93,11 @@ public final class ConfigPlanner {
    * A node that is down, or whose link is, keeps its seat: the others need not reload for that. One
    * that has lost IPv6 does not, because its kernel may be unable to run such an instance.
    */
-  private static Optional<Seat> seat(
+  private static Optional<PoolMember> seat(
       PoolNodes nodes, Node node, IpAddress address, Optional<Instance> old) {
     return nodes
         .placement(node, address)
-        .map(place -> new Seat(node.name(), place.iface(), place.source()))
+        .map(place -> new PoolMember(node.name(), place.iface(), place.source()))
         .or(
             () ->
                 old.flatMap(instance -> instance.seat(node.name()))
@@ -106,7 +106,8 @@ public final class ConfigPlanner {
   }
 
   /** A reserve grows while a node is down, too. With a seat, it need not join when it returns. */
-  private static Optional<Seat> seatWhileSilent(PoolNodes nodes, Node node, IpAddress address) {
+  private static Optional<PoolMember> seatWhileSilent(
+      PoolNodes nodes, Node node, IpAddress address) {
     if (nodes.report(node).isPresent() || nodes.reports().isEmpty()) {
       return Optional.empty();
     }

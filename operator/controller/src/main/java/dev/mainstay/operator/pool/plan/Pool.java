@@ -82,7 +82,7 @@ public record Pool(
   public Set<String> members() {
     return instances().stream()
         .flatMap(instance -> instance.seats().stream())
-        .map(PoolConfig.Seat::node)
+        .map(PoolConfig.PoolMember::node)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 

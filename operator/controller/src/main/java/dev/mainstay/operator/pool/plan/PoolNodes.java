@@ -190,7 +190,7 @@ public record PoolNodes(
   /**
    * Whether the node reports that the interface of an IPv6 seat is up, and has no IPv6 any more.
    */
-  boolean hasLostIpv6(Node node, PoolConfig.Seat seat) {
+  boolean hasLostIpv6(Node node, PoolConfig.PoolMember seat) {
     return seat.source().family() == Family.IPV6
         && nics(node)
             .anyMatch(nic -> nic.name().equals(seat.nic()) && ipv6(nic).findAny().isEmpty());

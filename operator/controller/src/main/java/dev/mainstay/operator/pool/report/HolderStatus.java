@@ -9,9 +9,9 @@ import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolReport.State;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.PoolReason;
-import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +30,7 @@ public record HolderStatus(
     IpAddress address,
     List<String> holders,
     @Nullable List<String> backups,
-    Line line,
+    ConditionResult line,
     boolean settling) {
   public static HolderStatus of(PoolNodes nodes, IpAddress address, Cluster cluster) {
     return nodes.pool().borrows()
@@ -45,10 +45,10 @@ public record HolderStatus(
             .filter(vip -> address.toString().equals(vip.address()))
             .flatMap(vip -> Stream.ofNullable(vip.holder()))
             .toList();
-    Line line =
+    ConditionResult line =
         holders.isEmpty()
-            ? new Line(
-                Truth.UNKNOWN,
+            ? new ConditionResult(
+                ConditionStatus.UNKNOWN,
                 PoolReason.NOT_OBSERVED,
                 "The holder of %s is not known. See: kubectl describe controlplaneendpoint %s"
                     .formatted(address, pool.spec().controlPlaneEndpoint()))
@@ -61,13 +61,13 @@ public record HolderStatus(
     List<String> backups = in(State.BACKUP, nodes, address);
     List<String> withoutPod = in(State.NO_POD, nodes, address);
     Optional<String> fault = fault(nodes, address);
-    Line line;
+    ConditionResult line;
     if (holders.isEmpty()) {
       line = nobody(nodes, address, withoutPod);
     } else if (holders.size() > 1) {
       line =
-          new Line(
-              Truth.FALSE,
+          new ConditionResult(
+              ConditionStatus.FALSE,
               PoolReason.SEVERAL_HOLDERS,
               ("The nodes %s all have %s, so they do not receive each other's advertisements."
                           + " Allow VRRP (protocol 112)")
@@ -75,15 +75,15 @@ public record HolderStatus(
                   + " between them. Or, if another program has left it on a node, remove it there.");
     } else if (fault.isPresent()) {
       line =
-          new Line(
-              Truth.FALSE,
+          new ConditionResult(
+              ConditionStatus.FALSE,
               PoolReason.HOLDER_IMPAIRED,
               "Node %s has %s, but %s. The address moves when a healthier node responds on the pool's port."
                   .formatted(holders.getFirst(), address, fault.get()));
     } else if (backups.isEmpty()) {
       line =
-          new Line(
-              Truth.TRUE,
+          new ConditionResult(
+              ConditionStatus.TRUE,
               PoolReason.NO_BACKUP,
               "%s No other node could take it over. %s"
                   .formatted(
@@ -100,7 +100,7 @@ public record HolderStatus(
   }
 
   /** Another node or pod is no remedy while that node cannot join. */
-  private static Line withBlockedJoin(Line line, PoolNodes nodes) {
+  private static ConditionResult withBlockedJoin(ConditionResult line, PoolNodes nodes) {
     List<String> down = nodes.downWithSeat();
     if (down.isEmpty() || nodes.joining().isEmpty()) {
       return line;
@@ -111,7 +111,7 @@ public record HolderStatus(
                 String.join(", ", nodes.joining()),
                 String.join(", ", down),
                 String.join(" ", down));
-    return new Line(line.truth(), line.reason(), wait + line.message());
+    return new ConditionResult(line.truth(), line.reason(), wait + line.message());
   }
 
   private static Optional<String> fault(PoolNodes nodes, IpAddress address) {
@@ -122,11 +122,13 @@ public record HolderStatus(
         .findFirst();
   }
 
-  private static Line nobody(PoolNodes nodes, IpAddress address, List<String> withoutPod) {
+  private static ConditionResult nobody(
+      PoolNodes nodes, IpAddress address, List<String> withoutPod) {
     String machine = nodes.foreign().get(address);
     if (machine != null) {
       String text = Problem.foreignOwner(address, machine).message();
-      return new Line(Truth.FALSE, PoolReason.FOREIGN_OWNER, "No node holds the address: " + text);
+      return new ConditionResult(
+          ConditionStatus.FALSE, PoolReason.FOREIGN_OWNER, "No node holds the address: " + text);
     }
     String see = "See: kubectl describe addresspool " + nodes.pool().name();
     List<String> silent =
@@ -135,22 +137,22 @@ public record HolderStatus(
             .map(Node::name)
             .toList();
     if (!silent.isEmpty()) {
-      return new Line(
-          Truth.UNKNOWN,
+      return new ConditionResult(
+          ConditionStatus.UNKNOWN,
           PoolReason.NOT_OBSERVED,
           "No reporting node has %s, but %s may have it. %s"
               .formatted(address, Problem.some(silent), see));
     }
     if (!withoutPod.isEmpty()) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           PoolReason.NO_READY_POD,
           "No node has %s, because spec.externalTrafficPolicy is Local. Run a ready pod on one of: %s."
               .formatted(address, String.join(", ", withoutPod)));
     }
     List<String> unhealthy = in(State.PROXY_UNHEALTHY, nodes, address);
-    return new Line(
-        Truth.FALSE,
+    return new ConditionResult(
+        ConditionStatus.FALSE,
         PoolReason.NO_HOLDER,
         "No node has %s. %s"
             .formatted(
@@ -161,9 +163,9 @@ public record HolderStatus(
                         .formatted(Problem.some(unhealthy))));
   }
 
-  private static Line held(IpAddress address, String holder) {
-    return new Line(
-        Truth.TRUE, PoolReason.AS_EXPECTED, "Node %s has %s.".formatted(holder, address));
+  private static ConditionResult held(IpAddress address, String holder) {
+    return new ConditionResult(
+        ConditionStatus.TRUE, PoolReason.AS_EXPECTED, "Node %s has %s.".formatted(holder, address));
   }
 
   private static List<String> in(State state, PoolNodes nodes, IpAddress address) {
@@ -191,9 +193,9 @@ public record HolderStatus(
   /** What the last status says of the address; it is new if that says nothing. */
   HolderStatus asBefore(Optional<AddressStatus> before) {
     Optional<String> holder = holder().or(() -> before.map(AddressStatus::holder));
-    Line waiting =
-        new Line(
-            Truth.UNKNOWN,
+    ConditionResult waiting =
+        new ConditionResult(
+            ConditionStatus.UNKNOWN,
             PoolReason.NOT_OBSERVED,
             "Waiting for a node to take %s.".formatted(address));
     return new HolderStatus(

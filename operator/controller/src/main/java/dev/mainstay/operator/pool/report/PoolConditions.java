@@ -4,11 +4,11 @@ import dev.mainstay.api.v1alpha1.AddressPoolStatus.SpeakerStatus;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.pool.plan.PoolNodes;
 import dev.mainstay.operator.pool.plan.Problem;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
-import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
-import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.status.Verdict;
 import java.util.List;
 import java.util.Optional;
@@ -29,20 +29,26 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
             .or(this::podRefused)
             .or(this::inUse);
     Optional<Problem> waiting = stalled.isPresent() ? Optional.empty() : waiting();
-    Line available = available();
+    ConditionResult available = available();
     Optional<Problem> badlyHeld =
         held(PoolReason.SEVERAL_HOLDERS).or(() -> held(PoolReason.HOLDER_IMPAIRED));
     String counts = "Addresses in use: %d. Free: %d.".formatted(state.users().size(), state.free());
     conditions
-        .put(ConditionType.STALLED, line(stalled, Truth.TRUE, Truth.FALSE, ""))
-        .put(ConditionType.RECONCILING, line(waiting, Truth.TRUE, Truth.FALSE, ""))
+        .put(ConditionType.STALLED, line(stalled, ConditionStatus.TRUE, ConditionStatus.FALSE, ""))
+        .put(
+            ConditionType.RECONCILING,
+            line(waiting, ConditionStatus.TRUE, ConditionStatus.FALSE, ""))
         .put(
             ConditionType.READY,
-            line(stalled.or(() -> waiting).or(() -> badlyHeld), Truth.FALSE, Truth.TRUE, counts))
+            line(
+                stalled.or(() -> waiting).or(() -> badlyHeld),
+                ConditionStatus.FALSE,
+                ConditionStatus.TRUE,
+                counts))
         .put(ConditionType.AVAILABLE, available)
         .put(
             ConditionType.FAULT_TOLERANT,
-            available.truth() == Truth.TRUE ? faultTolerant() : available);
+            available.truth() == ConditionStatus.TRUE ? faultTolerant() : available);
   }
 
   private Optional<Problem> held(PoolReason reason) {
@@ -53,10 +59,11 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
         .map(line -> problem(reason, line.message()));
   }
 
-  private static Line line(Optional<Problem> problem, Truth with, Truth without, String fine) {
+  private static ConditionResult line(
+      Optional<Problem> problem, ConditionStatus with, ConditionStatus without, String fine) {
     return problem
-        .map(found -> new Line(with, found.reason(), found.message()))
-        .orElse(new Line(without, PoolReason.AS_EXPECTED, fine));
+        .map(found -> new ConditionResult(with, found.reason(), found.message()))
+        .orElse(new ConditionResult(without, PoolReason.AS_EXPECTED, fine));
   }
 
   private Optional<Problem> secretRefused() {
@@ -133,22 +140,22 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
         : Optional.empty();
   }
 
-  private Line available() {
-    return worst(holding -> holding.line().truth() == Truth.FALSE)
-        .or(() -> worst(holding -> holding.line().truth() == Truth.UNKNOWN))
+  private ConditionResult available() {
+    return worst(holding -> holding.line().truth() == ConditionStatus.FALSE)
+        .or(() -> worst(holding -> holding.line().truth() == ConditionStatus.UNKNOWN))
         .orElse(
-            new Line(
-                Truth.TRUE,
+            new ConditionResult(
+                ConditionStatus.TRUE,
                 PoolReason.AS_EXPECTED,
                 state.users().isEmpty()
                     ? "No address is in use."
                     : "Each address in use has one holder."));
   }
 
-  private Line faultTolerant() {
+  private ConditionResult faultTolerant() {
     if (speakers.stream().filter(SpeakerStatus::ready).count() < 2) {
-      return new Line(
-          Truth.FALSE,
+      return new ConditionResult(
+          ConditionStatus.FALSE,
           PoolReason.NO_BACKUP,
           "Fewer than two nodes can hold addresses. "
               + (state.capacity().problem().isPresent()
@@ -156,28 +163,30 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
                   : "Add a node, or repair one."));
     }
     if (state.pool().borrows()) {
-      return new Line(
-          Truth.UNKNOWN,
+      return new ConditionResult(
+          ConditionStatus.UNKNOWN,
           PoolReason.NOT_OBSERVED,
           "ControlPlaneEndpoint %s manages the address, and reports this condition."
               .formatted(state.pool().spec().controlPlaneEndpoint()));
     }
     return worst(holding -> !holding.isWhole())
-        .map(line -> new Line(Truth.FALSE, line.reason(), line.message()))
+        .map(line -> new ConditionResult(ConditionStatus.FALSE, line.reason(), line.message()))
         .orElse(
-            new Line(
-                Truth.TRUE, PoolReason.AS_EXPECTED, "Each address in use has a standby node."));
+            new ConditionResult(
+                ConditionStatus.TRUE,
+                PoolReason.AS_EXPECTED,
+                "Each address in use has a standby node."));
   }
 
   /** The line of the first such address, with the names of its Services. */
-  private Optional<Line> worst(Predicate<HolderStatus> such) {
+  private Optional<ConditionResult> worst(Predicate<HolderStatus> such) {
     return state.holdings().stream()
         .filter(holding -> !holding.settling())
         .filter(such)
         .findFirst()
         .map(
             holding ->
-                new Line(
+                new ConditionResult(
                     holding.line().truth(),
                     holding.line().reason(),
                     "Service %s: %s"

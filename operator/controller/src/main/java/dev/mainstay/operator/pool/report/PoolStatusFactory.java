@@ -15,10 +15,10 @@ import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolReport;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.status.ConditionSet;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.PoolReason;
-import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.status.Warnings;
 import java.time.Clock;
 import java.util.List;
@@ -68,11 +68,16 @@ public final class PoolStatusFactory {
             .formatted(pool.subject(), Excerpt.cut(error, 1000, "..."));
     ConditionSet conditions =
         conditions(pool, generation, clock)
-            .put(ConditionType.READY, Truth.FALSE, PoolReason.RECONCILE_FAILED, text)
-            .put(ConditionType.RECONCILING, Truth.TRUE, PoolReason.RECONCILE_FAILED, text)
-            .put(ConditionType.STALLED, Truth.FALSE, PoolReason.AS_EXPECTED, "")
-            .put(ConditionType.AVAILABLE, Truth.UNKNOWN, PoolReason.RECONCILE_FAILED, text)
-            .put(ConditionType.FAULT_TOLERANT, Truth.UNKNOWN, PoolReason.RECONCILE_FAILED, text);
+            .put(ConditionType.READY, ConditionStatus.FALSE, PoolReason.RECONCILE_FAILED, text)
+            .put(ConditionType.RECONCILING, ConditionStatus.TRUE, PoolReason.RECONCILE_FAILED, text)
+            .put(ConditionType.STALLED, ConditionStatus.FALSE, PoolReason.AS_EXPECTED, "")
+            .put(
+                ConditionType.AVAILABLE, ConditionStatus.UNKNOWN, PoolReason.RECONCILE_FAILED, text)
+            .put(
+                ConditionType.FAULT_TOLERANT,
+                ConditionStatus.UNKNOWN,
+                PoolReason.RECONCILE_FAILED,
+                text);
     Optional<AddressPoolStatus> old = pool.status();
     return new AddressPoolStatus(
         generation,
@@ -138,7 +143,7 @@ public final class PoolStatusFactory {
         .filter(
             c ->
                 c.type().equals(ConditionType.STALLED.text())
-                    && c.status().equals(Truth.TRUE.text()))
+                    && c.status().equals(ConditionStatus.TRUE.text()))
         .findFirst();
   }
 

@@ -5,11 +5,11 @@ import dev.mainstay.operator.pool.assign.Grant;
 import dev.mainstay.operator.pool.assign.Request;
 import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
-import dev.mainstay.operator.status.Line;
 import dev.mainstay.operator.status.PoolReason;
 import dev.mainstay.operator.status.Timestamps;
-import dev.mainstay.operator.status.Truth;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.Service;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param news Mainstay's conditions that deserve an Event
  */
 public record ServiceUpdate(
-    Optional<List<IpAddress>> ingress, List<Condition> conditions, List<Line> news) {
+    Optional<List<IpAddress>> ingress, List<Condition> conditions, List<ConditionResult> news) {
   private static final List<String> OURS =
       Stream.of(
               ConditionType.ADDRESS_ASSIGNED,
@@ -51,14 +51,15 @@ public record ServiceUpdate(
       Instant now) {
     List<Grant> grants = assignments.of(request);
     List<IpAddress> addresses = grants.stream().map(Grant::address).toList();
-    Map<ConditionType, Line> lines = new EnumMap<>(ConditionType.class);
+    Map<ConditionType, ConditionResult> lines = new EnumMap<>(ConditionType.class);
     lines.put(
         ConditionType.ADDRESS_ASSIGNED,
         assigned(request, grants, assignments.refusals().get(request.uid())));
     addresses.stream()
         .flatMap(address -> Stream.ofNullable(holdings.get(address)))
         .max(
-            Comparator.<HolderStatus, Boolean>comparing(h -> h.line().truth() != Truth.TRUE)
+            Comparator.<HolderStatus, Boolean>comparing(
+                    h -> h.line().truth() != ConditionStatus.TRUE)
                 .thenComparing(h -> !h.isWhole()))
         .ifPresent(worst -> lines.put(ConditionType.ADDRESS_HELD, worst.line()));
     String reserved =
@@ -69,10 +70,11 @@ public record ServiceUpdate(
             .collect(Collectors.joining(","));
     if (!reserved.isEmpty()) {
       lines.put(
-          ConditionType.PORTS_RESERVED, new Line(Truth.TRUE, PoolReason.PORT_RESERVED, reserved));
+          ConditionType.PORTS_RESERVED,
+          new ConditionResult(ConditionStatus.TRUE, PoolReason.PORT_RESERVED, reserved));
     }
     List<Condition> conditions = new ArrayList<>(withoutOurs(service));
-    List<Line> news = new ArrayList<>();
+    List<ConditionResult> news = new ArrayList<>();
     lines.forEach(
         (type, line) -> {
           Optional<Condition> old =
@@ -81,7 +83,7 @@ public record ServiceUpdate(
           boolean known = old.filter(c -> line.reason().text().equals(c.getReason())).isPresent();
           boolean given =
               line.reason() == PoolReason.ASSIGNED && !(known && addresses.equals(request.shown()));
-          if (given || (!known && line.truth() == Truth.FALSE)) {
+          if (given || (!known && line.truth() == ConditionStatus.FALSE)) {
             news.add(line);
           }
         });
@@ -110,23 +112,32 @@ public record ServiceUpdate(
     return Request.conditions(service).filter(c -> !OURS.contains(c.getType())).toList();
   }
 
-  private static Line assigned(Request request, List<Grant> grants, @Nullable Problem refusal) {
+  private static ConditionResult assigned(
+      Request request, List<Grant> grants, @Nullable Problem refusal) {
     String has =
         grants.stream()
             .map(
                 grant -> "%s from %s".formatted(grant.address(), grant.capacity().pool().subject()))
             .collect(Collectors.joining(" and "));
     if (refusal == null) {
-      return new Line(
-          Truth.TRUE, PoolReason.ASSIGNED, "%s has %s.".formatted(request.subject(), has));
+      return new ConditionResult(
+          ConditionStatus.TRUE,
+          PoolReason.ASSIGNED,
+          "%s has %s.".formatted(request.subject(), has));
     }
     String meanwhile = has.isEmpty() ? "" : " Meanwhile the Service has %s.".formatted(has);
-    return new Line(
-        Truth.FALSE, refusal.reason(), request.subject() + ": " + refusal.message() + meanwhile);
+    return new ConditionResult(
+        ConditionStatus.FALSE,
+        refusal.reason(),
+        request.subject() + ": " + refusal.message() + meanwhile);
   }
 
   private static Condition condition(
-      Service service, ConditionType type, Line line, Optional<Condition> old, Instant now) {
+      Service service,
+      ConditionType type,
+      ConditionResult line,
+      Optional<Condition> old,
+      Instant now) {
     return new ConditionBuilder()
         .withType(type.text())
         .withStatus(line.truth().text())

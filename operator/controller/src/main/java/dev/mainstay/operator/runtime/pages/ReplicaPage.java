@@ -6,8 +6,8 @@ import dev.mainstay.operator.etcd.report.EtcdPage;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.status.CertificateReport;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.web.StatusView;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,7 +27,7 @@ public record ReplicaPage(
     List<EtcdReport> etcd,
     PoolPage pools,
     CertificateReport certificates,
-    Line components,
+    ConditionResult components,
     List<ResourceWarning> warnings) {
 
   public String text() {
@@ -46,7 +46,7 @@ public record ReplicaPage(
 
   /** The same for a browser. */
   public StatusView view() {
-    String down = components.truth() == Truth.FALSE ? components.message() : "";
+    String down = components.truth() == ConditionStatus.FALSE ? components.message() : "";
     String listed = warnings.stream().map(one -> " " + one.text()).collect(Collectors.joining());
     String warning = (certificates.warning().orElse("") + " " + down + listed).strip();
     return StatusView.of(seenFrom(), warning, endpoints, etcd, pools, now, text());

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.runtime.pages;
 
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.EndpointReport;
@@ -72,7 +72,7 @@ public record ReplicaReports(
   public PeerTransitions.Observations observations() {
     Map<String, List<Transition>> seen = new LinkedHashMap<>();
     observer.endpoints().forEach(e -> seen.put(e, observer.view(e).transitions()));
-    Map<String, HolderSight> holders = new LinkedHashMap<>();
+    Map<String, HolderObservation> holders = new LinkedHashMap<>();
     Instant now = clock.instant();
     observer.endpoints().forEach(e -> holders.put(e, observer.view(e).holders(now)));
     return new PeerTransitions.Observations(node, seen, holders);

@@ -36,7 +36,7 @@ public record Allocation(int slot, Map<IpAddress, Instance> instances) {
   }
 
   /** {@code seats} by node name. */
-  public record Instance(int routerId, Map<String, Seat> seats) {
+  public record Instance(int routerId, Map<String, VrrpMember> seats) {
     public Instance {
       seats = Map.copyOf(seats);
     }
@@ -60,9 +60,9 @@ public record Allocation(int slot, Map<IpAddress, Instance> instances) {
    * @param iface interface that has the address
    * @param source address of the node on that interface; null if an older version stored the seat
    */
-  public record Seat(int priority, String iface, @Nullable IpAddress source) {
-    private Seat withPriority(int other) {
-      return new Seat(other, iface, source);
+  public record VrrpMember(int priority, String iface, @Nullable IpAddress source) {
+    private VrrpMember withPriority(int other) {
+      return new VrrpMember(other, iface, source);
     }
   }
 
@@ -102,7 +102,7 @@ public record Allocation(int slot, Map<IpAddress, Instance> instances) {
           Instance old = instances.get(address);
           int routerId = old != null ? old.routerId() : firstFree(usedIds, wishes.firstRouterId());
           usedIds.add(routerId);
-          Map<String, Seat> seats = new TreeMap<>(old != null ? old.seats() : Map.of());
+          Map<String, VrrpMember> seats = new TreeMap<>(old != null ? old.seats() : Map.of());
           seats.keySet().removeAll(leaving);
           String preferred = wishes.preferred().get(address);
           new TreeMap<>(places).forEach((node, place) -> seat(seats, node, place, preferred));
@@ -115,15 +115,15 @@ public record Allocation(int slot, Map<IpAddress, Instance> instances) {
   }
 
   private static void seat(
-      Map<String, Seat> seats, String node, Placement place, @Nullable String preferred) {
-    Seat kept = seats.get(node);
+      Map<String, VrrpMember> seats, String node, Placement place, @Nullable String preferred) {
+    VrrpMember kept = seats.get(node);
     boolean mayBeFirst = preferred == null || preferred.equals(node);
     int priority = kept != null ? kept.priority() : freePriority(seats.values(), mayBeFirst);
-    seats.put(node, new Seat(priority, place.iface(), place.source()));
+    seats.put(node, new VrrpMember(priority, place.iface(), place.source()));
   }
 
-  private static void promote(Map<String, Seat> seats, String preferred) {
-    Seat own = seats.get(preferred);
+  private static void promote(Map<String, VrrpMember> seats, String preferred) {
+    VrrpMember own = seats.get(preferred);
     if (own == null) {
       return;
     }
@@ -148,7 +148,7 @@ public record Allocation(int slot, Map<IpAddress, Instance> instances) {
   }
 
   /** One of the first priorities if it is free, otherwise the middle of the widest gap. */
-  private static int freePriority(Collection<Seat> seats, boolean mayBeFirst) {
+  private static int freePriority(Collection<VrrpMember> seats, boolean mayBeFirst) {
     Set<Integer> used = new TreeSet<>();
     if (!mayBeFirst) {
       used.add(FIRST_PRIORITIES.getFirst());

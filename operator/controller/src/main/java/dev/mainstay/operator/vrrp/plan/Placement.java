@@ -93,7 +93,7 @@ public record Placement(String iface, IpAddress source) {
    * need. The kernel lists the newest IPv6 address first, and drops all of them with the link. An
    * InternalIP stays the source even while it is missing, because the node needs it back anyway.
    */
-  Placement keeping(NodeFacts node, Allocation.@Nullable Seat seat) {
+  Placement keeping(NodeFacts node, Allocation.@Nullable VrrpMember seat) {
     IpAddress before = seat == null || !seat.iface().equals(iface) ? null : seat.source();
     if (before == null || before.family() == Family.IPV4) {
       return this;

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.vrrp.plan;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.vrrp.plan.Allocation.Seat;
+import dev.mainstay.operator.vrrp.plan.Allocation.VrrpMember;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -79,7 +79,7 @@ public record VrrpPlan(Allocation allocation, List<Instance> instances) {
       Map<String, Placement> places = new TreeMap<>();
       Allocation.Instance before = previous.instances().get(vip.address());
       for (NodeFacts node : nodes) {
-        Seat seat = before == null ? null : before.seats().get(node.name());
+        VrrpMember seat = before == null ? null : before.seats().get(node.name());
         request
             .placement()
             .apply(node, vip)
@@ -106,7 +106,7 @@ public record VrrpPlan(Allocation allocation, List<Instance> instances) {
         continue;
       }
       List<Candidate> candidates = new ArrayList<>();
-      for (Map.Entry<String, Seat> seat : instance.seats().entrySet()) {
+      for (Map.Entry<String, VrrpMember> seat : instance.seats().entrySet()) {
         NodeFacts node = selected.get(seat.getKey());
         if (node != null && node.address() != null) {
           candidates.add(

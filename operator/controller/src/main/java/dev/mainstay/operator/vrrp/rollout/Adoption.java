@@ -3,8 +3,8 @@ package dev.mainstay.operator.vrrp.rollout;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ public final class Adoption {
   }
 
   /** Writes a node's configuration, unless the node would take the address from another node. */
-  static Step write(RolloutState s, String node) {
+  static RolloutStep write(RolloutState s, String node) {
     for (Map.Entry<IpAddress, List<String>> address : new TreeMap<>(s.owned()).entrySet()) {
       if (!address.getValue().contains(node)) {
         // Such a node has its configuration already, and takes the addresses over by itself.
@@ -69,9 +69,9 @@ public final class Adoption {
   }
 
   /** Waits if everything is ready, but another program has the address. */
-  public static Optional<Step> managed(RolloutState s) {
+  public static Optional<RolloutStep> managed(RolloutState s) {
     return s.managed().isEmpty()
         ? Optional.empty()
-        : Optional.of(new Wait(EndpointReason.ADDRESS_MANAGED, s.managed()));
+        : Optional.of(new Wait(EndpointReason.ADDRESS_MANAGED_BY_KUBE_VIP, s.managed()));
   }
 }

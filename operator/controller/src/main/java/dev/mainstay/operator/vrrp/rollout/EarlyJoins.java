@@ -18,7 +18,7 @@ public final class EarlyJoins {
   private EarlyJoins() {}
 
   /** Never waits, because a pod's replacement may be what the join needs. */
-  public static Optional<Step> next(RolloutState s) {
+  public static Optional<RolloutStep> next(RolloutState s) {
     if (Peers.joiner(s).isEmpty() || s.nodeConfigs().isEmpty()) {
       return Optional.empty();
     }

@@ -3,10 +3,10 @@ package dev.mainstay.operator.vrrp.rollout;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step.Cause;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Cause;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +16,7 @@ final class PeerRemoval {
 
   private PeerRemoval() {}
 
-  static Optional<Step> leaversStopped(RolloutState s, boolean mayHandOver) {
+  static Optional<RolloutStep> leaversStopped(RolloutState s, boolean mayHandOver) {
     // An empty plan never removes the last configuration. Only deleting the resource does.
     if (s.wantedConfigs().isEmpty()) {
       return Optional.empty();
@@ -26,7 +26,7 @@ final class PeerRemoval {
             .filter(node -> !s.wantedConfigs().containsKey(node) || moved(s, node))
             .sorted(s.holdersLast())
             .findFirst();
-    Optional<Step> stays = leaver.flatMap(node -> mayNotMove(s, node));
+    Optional<RolloutStep> stays = leaver.flatMap(node -> mayNotMove(s, node));
     if (stays.isPresent()) {
       return stays;
     }
@@ -83,7 +83,7 @@ final class PeerRemoval {
    * while a member is down. If the node itself is down, its keepalived may still run, and the
    * others would no longer know it.
    */
-  private static Optional<Step> mayNotMove(RolloutState s, String node) {
+  private static Optional<RolloutStep> mayNotMove(RolloutState s, String node) {
     return s.wantedConfigs().containsKey(node)
         ? Peers.silent(s)
             .map(
@@ -101,7 +101,7 @@ final class PeerRemoval {
    * Waits until the keepalived of a node that leaves has ended. Until then the others keep it as a
    * peer: otherwise they would send it no more advertisements, and it would take the address.
    */
-  static Optional<Step> leaversGone(RolloutState s) {
+  static Optional<RolloutStep> leaversGone(RolloutState s) {
     Optional<String> node =
         Stream.concat(
                 s.pods().stream()

@@ -4,9 +4,9 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
-import dev.mainstay.operator.vrrp.rollout.Step.RestoreConfigs;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RestoreConfigs;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ public final class Peers {
   private Peers() {}
 
   /** Restores the ConfigMap if somebody deleted it while nodes still run what it had. */
-  static Optional<Step> lostRestored(RolloutState s) {
+  static Optional<RolloutStep> lostRestored(RolloutState s) {
     if (!s.nodeConfigs().isEmpty()) {
       return Optional.empty();
     }
@@ -38,7 +38,7 @@ public final class Peers {
   }
 
   /** Takes back the right to preempt from the target of a switchover that is over. */
-  static Optional<Step> takersSettled(RolloutState s) {
+  static Optional<RolloutStep> takersSettled(RolloutState s) {
     return s.nodeConfigs().keySet().stream()
         .filter(node -> SwitchoverText.takes(s.nodeConfigs().getOrDefault(node, "")))
         .sorted()
@@ -58,8 +58,8 @@ public final class Peers {
   }
 
   /** {@code veto}: for a node, what its new configuration has to wait for. */
-  public static Optional<Step> membersCurrent(
-      RolloutState s, Function<String, Optional<Step>> veto) {
+  public static Optional<RolloutStep> membersCurrent(
+      RolloutState s, Function<String, Optional<RolloutStep>> veto) {
     return firstUnconfirmed(s)
         .or(
             () ->
@@ -70,7 +70,7 @@ public final class Peers {
    * A member whose agent has refused its only configuration gets the wanted one at once. It serves
    * nothing until then, and the pods of the other nodes would wait for it for ever.
    */
-  static Optional<Step> refusalsAnswered(RolloutState s) {
+  static Optional<RolloutStep> refusalsAnswered(RolloutState s) {
     if (!s.contested().isEmpty() || PeerRemoval.leaversGone(s).isPresent()) {
       return Optional.empty();
     }
@@ -100,7 +100,7 @@ public final class Peers {
    * Waits until every written configuration is in use. This comes before the next change, so that
    * at most one node runs an unproven configuration.
    */
-  static Optional<Step> firstUnconfirmed(RolloutState s) {
+  static Optional<RolloutStep> firstUnconfirmed(RolloutState s) {
     return members(s).stream()
         .filter(node -> isCurrent(s, node))
         .flatMap(node -> unconfirmed(s, node).stream())
@@ -116,7 +116,7 @@ public final class Peers {
   }
 
   /** Waits if a node does not run its written configuration yet. */
-  public static Optional<Step> unconfirmed(RolloutState s, String node) {
+  public static Optional<RolloutStep> unconfirmed(RolloutState s, String node) {
     Node seen = s.nodes().get(node);
     String written = s.nodeConfigs().getOrDefault(node, "");
     if (seen == null || !seen.up()) {
@@ -154,7 +154,7 @@ public final class Peers {
                 .toList());
   }
 
-  static Optional<Step> joinersStarted(RolloutState s) {
+  static Optional<RolloutStep> joinersStarted(RolloutState s) {
     Optional<String> joiner = joiner(s);
     if (joiner.isEmpty()) {
       return Optional.empty();

@@ -4,8 +4,8 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Stop;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
 import java.util.Optional;
 
 /** Explains which missing, unready or unproven pod the roll-out waits for, and why. */
@@ -16,7 +16,7 @@ public final class PodOutage {
    * Returns Wait at first, and Stop if the API server refuses the pod or the pod is out for too
    * long.
    */
-  public static Step of(RolloutState s, Component component, String node) {
+  public static RolloutStep of(RolloutState s, Component component, String node) {
     Optional<Pod> pod = s.pod(component, node);
     String refusal = s.refusals().get(component);
     if (pod.isEmpty() && refusal != null) {

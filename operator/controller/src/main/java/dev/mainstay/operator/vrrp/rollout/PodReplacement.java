@@ -3,11 +3,11 @@ package dev.mainstay.operator.vrrp.rollout;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.Cause;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Cause;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.ReplacePod;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,8 +21,8 @@ public final class PodReplacement {
    *
    * @param guard for a working pod that has no addresses: what its replacement has to wait for
    */
-  public static Optional<Step> next(
-      RolloutState s, Component component, Function<Pod, Optional<Step>> guard) {
+  public static Optional<RolloutStep> next(
+      RolloutState s, Component component, Function<Pod, Optional<RolloutStep>> guard) {
     String wanted = s.wantedTemplates().get(component);
     if (wanted == null) {
       return Optional.empty();
@@ -47,7 +47,7 @@ public final class PodReplacement {
     }
     // This check also applies if the next pod is out. That pod may soon be back, and the new
     // template may be faulty.
-    Optional<Step> unproven = unproven(s, component);
+    Optional<RolloutStep> unproven = unproven(s, component);
     if (unproven.isPresent()) {
       return unproven;
     }
@@ -70,7 +70,7 @@ public final class PodReplacement {
    * An old agent that refuses to start serves nothing, and the load balancers would wait for it for
    * ever. It is replaced out of turn, because the new one may accept the configuration.
    */
-  static Optional<Step> refusingAgent(RolloutState s) {
+  static Optional<RolloutStep> refusingAgent(RolloutState s) {
     String wanted = s.wantedTemplates().getOrDefault(Component.VIP, "");
     return Peers.members(s).stream()
         .filter(node -> s.up(node) && s.refusesToStart(node))
@@ -81,7 +81,7 @@ public final class PodReplacement {
   }
 
   /** Replaces the pod, after its DaemonSet has got the newest template. */
-  public static Step outOfTurn(RolloutState s, Pod pod) {
+  public static RolloutStep outOfTurn(RolloutState s, Pod pod) {
     String wanted = s.wantedTemplates().getOrDefault(pod.component(), "");
     return wanted.equals(s.templates().get(pod.component()))
         ? replaced(pod)
@@ -110,12 +110,12 @@ public final class PodReplacement {
         : pod.ready();
   }
 
-  public static Step replaced(Pod pod) {
+  public static RolloutStep replaced(Pod pod) {
     return new ReplacePod(pod.component(), pod.node(), pod.name());
   }
 
   /** Waits for a pod that has the new template and has not proven yet that it works. */
-  public static Optional<Step> unproven(RolloutState s, Component component) {
+  public static Optional<RolloutStep> unproven(RolloutState s, Component component) {
     String template = s.templates().get(component);
     return s.running(component).stream()
         .filter(
@@ -131,9 +131,9 @@ public final class PodReplacement {
    * Checks whether this keepalived may be replaced: every other member must be able to take over,
    * and this node must not hold an address.
    */
-  private static Optional<Step> keepVrrp(RolloutState s, Pod pod) {
+  private static Optional<RolloutStep> keepVrrp(RolloutState s, Pod pod) {
     List<String> others = others(s, pod.node());
-    Optional<Step> out =
+    Optional<RolloutStep> out =
         others.stream()
             .filter(n -> !s.participates(n))
             .findFirst()
@@ -154,7 +154,7 @@ public final class PodReplacement {
         .toList();
   }
 
-  private static Step down(String node, Pod pod) {
+  private static RolloutStep down(String node, Pod pod) {
     return new Wait(
         EndpointReason.WAITING_FOR_KEEPALIVED,
         "Node %s is not Ready, so keepalived of node %s is not replaced: that would leave one standby node fewer."
@@ -163,7 +163,7 @@ public final class PodReplacement {
   }
 
   /** Waits while it is uncertain who holds an address. */
-  public static Optional<Step> doubt(RolloutState s) {
+  public static Optional<RolloutStep> doubt(RolloutState s) {
     return s.doubt().isEmpty()
         ? Optional.empty()
         : Optional.of(new Wait(EndpointReason.WAITING_FOR_HOLDER, s.doubt()));

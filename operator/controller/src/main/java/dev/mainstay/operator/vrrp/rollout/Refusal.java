@@ -1,7 +1,7 @@
 package dev.mainstay.operator.vrrp.rollout;
 
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Stop;
 
 /** Explains why a node's agent does not use its newest keepalived configuration. */
 final class Refusal {

@@ -25,7 +25,8 @@ public final class VacantAddresses {
   private VacantAddresses() {}
 
   /** The step that writes the configurations of several nodes at once. */
-  public record Take(Set<IpAddress> addresses, Map<String, String> texts) implements Step.Other {
+  public record Take(Set<IpAddress> addresses, Map<String, String> texts)
+      implements RolloutStep.Other {
     @Override
     public String text() {
       return "No machine answers for virtual IP %s, so keepalived starts on %s without waiting for the other nodes."
@@ -62,7 +63,7 @@ public final class VacantAddresses {
   }
 
   /** {@code vacant}: as from {@link #in}. */
-  public static Optional<Step> taken(RolloutState s, Map<IpAddress, Set<String>> vacant) {
+  public static Optional<RolloutStep> taken(RolloutState s, Map<IpAddress, Set<String>> vacant) {
     // A node that is missing from a restored ConfigMap would stop its keepalived.
     if (!s.managed().isEmpty() || Peers.lostRestored(s).isPresent()) {
       return Optional.empty();

@@ -1,7 +1,7 @@
 package dev.mainstay.operator.vrrp.rollout;
 
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -22,7 +22,7 @@ public final class VrrpRollout {
    * A damaged DaemonSet is restored with its old template. New templates are rolled out later, in
    * their order.
    */
-  public static Optional<Step> exists(RolloutState s, Component component) {
+  public static Optional<RolloutStep> exists(RolloutState s, Component component) {
     String wanted = s.wantedTemplates().get(component);
     String live = s.templates().get(component);
     boolean damaged = wanted != null && wanted.equals(live) && s.damaged().contains(component);
@@ -32,19 +32,20 @@ public final class VrrpRollout {
   }
 
   /** {@code mayHandOver}: false while another program is about to get the addresses. */
-  public static Optional<Step> cleanedUp(RolloutState s, boolean mayHandOver) {
+  public static Optional<RolloutStep> cleanedUp(RolloutState s, boolean mayHandOver) {
     return Peers.lostRestored(s)
         .or(() -> Peers.takersSettled(s))
         .or(() -> PeerRemoval.leaversStopped(s, mayHandOver));
   }
 
   /** Repairs an agent that refuses to start, because all other pods would wait for it. */
-  public static Optional<Step> unblocked(RolloutState s) {
+  public static Optional<RolloutStep> unblocked(RolloutState s) {
     return Peers.refusalsAnswered(s).or(() -> PodReplacement.refusingAgent(s));
   }
 
   /** {@code veto}: as for {@link Peers#membersCurrent}. */
-  public static Optional<Step> configured(RolloutState s, Function<String, Optional<Step>> veto) {
+  public static Optional<RolloutStep> configured(
+      RolloutState s, Function<String, Optional<RolloutStep>> veto) {
     return PeerRemoval.leaversGone(s)
         .or(() -> WritesWhileContested.othersWait(s))
         .or(() -> Peers.membersCurrent(s, veto))

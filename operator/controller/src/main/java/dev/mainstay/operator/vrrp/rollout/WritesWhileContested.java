@@ -4,8 +4,8 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public final class WritesWhileContested {
    * another router id. Two such members both hold the address until one of them gets its new
    * configuration.
    */
-  public static Optional<Step> membersIntroduced(RolloutState s) {
+  public static Optional<RolloutStep> membersIntroduced(RolloutState s) {
     // A node that leaves must stay in the list of peers until it has stopped, and the new
     // configuration may not contain it.
     if (s.contested().isEmpty() || PeerRemoval.leaversGone(s).isPresent()) {
@@ -43,7 +43,7 @@ public final class WritesWhileContested {
    * All other steps wait. Nodes that run VRRP already are an exception, because they do not become
    * additional holders.
    */
-  static Optional<Step> othersWait(RolloutState s) {
+  static Optional<RolloutStep> othersWait(RolloutState s) {
     if (s.contested().isEmpty()) {
       return Optional.empty();
     }

@@ -11,11 +11,11 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Candidate;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Ports;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.VirtualIPStatus;
-import dev.mainstay.operator.endpoint.plan.Numbers;
+import dev.mainstay.operator.endpoint.plan.AllocationCheck;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.vrrp.plan.Allocation;
-import dev.mainstay.operator.vrrp.plan.Allocation.Seat;
+import dev.mainstay.operator.vrrp.plan.Allocation.VrrpMember;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -76,7 +76,7 @@ class AllocationsTest {
           """)
   void damagedAnnotationIsFoundAndUnknownFieldsAreAccepted(String text, @Nullable String why) {
     // When
-    Numbers numbers =
+    AllocationCheck numbers =
         numbers("main", config("a", text), config("b", "{\"slot\":0,\"instances\":{}}"));
 
     // Then
@@ -99,7 +99,7 @@ class AllocationsTest {
   @Test
   void writtenNumbersOfDeletedResourceAreLeftovers() {
     // When
-    Numbers numbers =
+    AllocationCheck numbers =
         numbers(
             "main",
             config("living", "{\"slot\":0,\"instances\":{}}"),
@@ -122,7 +122,7 @@ class AllocationsTest {
     }
 
     // When
-    Numbers numbers = numbers("other", config);
+    AllocationCheck numbers = numbers("other", config);
 
     // Then
     assertThat(numbers.leftovers().owner(ip("192.0.2.7")).orElse(null)).isEqualTo(owner);
@@ -135,7 +135,8 @@ class AllocationsTest {
     Optional<Allocation> found = Allocations.lost(status(new Ports(9453, 9454)));
 
     // Then
-    var seats = Map.of("b", new Seat(254, "eth1", null), "a", new Seat(170, "eth1", null));
+    var seats =
+        Map.of("b", new VrrpMember(254, "eth1", null), "a", new VrrpMember(170, "eth1", null));
     var instance = new Allocation.Instance(77, seats);
     assertThat(found).contains(new Allocation(1, Map.of(ip("192.0.2.100"), instance)));
   }
@@ -152,7 +153,7 @@ class AllocationsTest {
     assertThat(Allocations.lost(status(new Ports(9453, 9454), null))).isEmpty();
   }
 
-  private Numbers numbers(String name, ConfigMap... configMaps) {
+  private AllocationCheck numbers(String name, ConfigMap... configMaps) {
     var endpoint = new ControlPlaneEndpoint();
     endpoint.setMetadata(new ObjectMetaBuilder().withName(name).build());
     return allocations.numbers(endpoint, List.of(configMaps), Set.of(name, "living"));

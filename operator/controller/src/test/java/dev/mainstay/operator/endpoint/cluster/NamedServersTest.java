@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpExchange;
 import dev.mainstay.operator.endpoint.LocalServer;
 import dev.mainstay.operator.endpoint.LocalServer.Page;
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.junit.jupiter.api.AutoClose;

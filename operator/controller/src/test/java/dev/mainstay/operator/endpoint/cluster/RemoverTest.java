@@ -7,8 +7,8 @@ import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.cluster.Remover.RemovalMemory;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.kube.KubeEventRecorder;
 import io.fabric8.kubernetes.client.Config;
@@ -23,7 +23,7 @@ class RemoverTest {
   @Test
   void operatorThatHasJustStartedResolvesTheNameOfTheClusterFirst() {
     // Given
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(Specs.with("deletionPolicy: Delete"))
             .servers(new NamedServer(NamedServer.KUBEADM, "cp.example.com:6443"))
             .build();

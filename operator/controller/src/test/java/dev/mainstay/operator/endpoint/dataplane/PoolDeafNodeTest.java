@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.protocol.pool.ServicePort;
@@ -97,9 +97,9 @@ class PoolDeafNodeTest extends ImageTestBase {
   }
 
   private List<String> run(String prefix, String script) throws IOException {
-    List<Seat> seats =
+    List<PoolMember> seats =
         Stream.of(1, 2, 3)
-            .map(i -> new Seat("cp-" + i, "eth0", IpAddress.of(prefix + "1" + i)))
+            .map(i -> new PoolMember("cp-" + i, "eth0", IpAddress.of(prefix + "1" + i)))
             .toList();
     List<Instance> instances =
         IntStream.range(0, addresses)
@@ -113,7 +113,7 @@ class PoolDeafNodeTest extends ImageTestBase {
         new PoolConfig(
             new PoolSlot(0),
             intervalMillis,
-            seats.stream().map(Seat::node).toList(),
+            seats.stream().map(PoolMember::node).toList(),
             instances,
             uses);
     Files.writeString(directory.resolve("pool.conf"), config.text());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import java.io.IOException;
@@ -43,7 +43,7 @@ class PoolReloadTest extends ImageTestBase {
 
   /** {@code used}: how many of the first hosts have a Service. */
   private void write(String file, List<Integer> hosts, int used) throws IOException {
-    List<Seat> seats = List.of(new Seat("cp-1", "eth0", IpAddress.of("192.0.2.11")));
+    List<PoolMember> seats = List.of(new PoolMember("cp-1", "eth0", IpAddress.of("192.0.2.11")));
     List<Instance> instances =
         hosts.stream()
             .map(host -> new Instance(IpAddress.of("192.0.2." + host), host, seats))

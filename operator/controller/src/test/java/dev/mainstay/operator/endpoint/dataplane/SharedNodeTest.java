@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.protocol.pool.ServicePort;
@@ -179,7 +179,7 @@ class SharedNodeTest extends ImageTestBase {
 
   /** The pool has two addresses, and a Service uses the first. */
   private List<String> pool(String script, String... options) throws IOException {
-    List<Seat> seats = List.of(new Seat("cp-1", "eth0", IpAddress.of("192.0.2.11")));
+    List<PoolMember> seats = List.of(new PoolMember("cp-1", "eth0", IpAddress.of("192.0.2.11")));
     IpAddress used = IpAddress.of("192.0.2.200");
     var config =
         new PoolConfig(

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -47,7 +47,7 @@ class FormerOwnersTest {
             List.of(),
             false,
             null);
-    var view = EndpointSamples.view(new NodeSight("cp-1", report, Instant.EPOCH, 0));
+    var view = EndpointSamples.view(new NodeObservation("cp-1", report, Instant.EPOCH, 0));
     var nodes =
         new SnapshotBuilder(Specs.with("")).node("cp-1", ip("192.0.2.11"), false).build().nodes();
 

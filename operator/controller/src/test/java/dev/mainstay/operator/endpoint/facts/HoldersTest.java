@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -60,7 +60,7 @@ class HoldersTest {
   @Test
   void doubtMessageNamesEverySourceAndItsNodes() {
     assertThat(Holders.doubt(List.of(views("1 2", "1 2", "1>1 3>2", "1 2 3"))).orElseThrow())
-        .extracting(Line::message)
+        .extracting(ConditionResult::message)
         .isEqualTo(
             "Virtual IP 192.0.2.100: keepalived of cp-1 and cp-2 claims it, the kernel of"
                 + " cp-1 and cp-2 has it, cp-1 answers probes from cp-1, cp-2 answers probes"
@@ -87,15 +87,16 @@ class HoldersTest {
     // Given
     Map<IpAddress, Set<String>> first = Map.of(VIP, Set.of("cp-1"));
     Map<IpAddress, Set<String>> both = Map.of(VIP, Set.of("cp-1", "cp-2"));
-    var leader = new HolderSight(Map.of(VIP, "cp-1"), first, first, Set.of("cp-1", "cp-3"));
-    var third = new HolderSight(Map.of(VIP, "cp-1"), both, both, Set.of("cp-1", "cp-2", "cp-3"));
+    var leader = new HolderObservation(Map.of(VIP, "cp-1"), first, first, Set.of("cp-1", "cp-3"));
+    var third =
+        new HolderObservation(Map.of(VIP, "cp-1"), both, both, Set.of("cp-1", "cp-2", "cp-3"));
 
     // When
     HolderViews views = HolderViews.of(VIP, Map.of("cp-1", leader, "cp-3", third), false);
 
     // Then
     assertThat(Holders.doubt(List.of(views)).orElseThrow())
-        .extracting(Line::message)
+        .extracting(ConditionResult::message)
         .asString()
         .contains("keepalived of cp-1 and cp-2 claims it");
   }
@@ -115,7 +116,7 @@ class HoldersTest {
   void nodeIsSoleHolderAsFarAsKernelsTell(
       String kernels, String answer, String reports, String sole) {
     // Given
-    var sight = new HolderSight(Map.of(), Map.of(), Map.of(VIP, nodes(kernels)), Set.of());
+    var sight = new HolderObservation(Map.of(), Map.of(), Map.of(VIP, nodes(kernels)), Set.of());
     var answers = Map.of(VIP, new AddressView("cp-" + answer, true, Instant.EPOCH, null));
     var holders =
         new Holders(answers, sight, nodes(reports), List.of(), Set.of(), Set.of(), Map.of());

@@ -18,7 +18,8 @@ class RunningConfigTest {
     // Given
     var builder =
         new SnapshotBuilder(Specs.with("port: " + port)).node("cp-1", ip("192.0.2.11"), false);
-    Snapshot seen = builder.running("lb", HaproxyRenderer.render(builder.build().plan())).build();
+    EndpointFacts seen =
+        builder.running("lb", HaproxyRenderer.render(builder.build().plan())).build();
 
     // When
     var running = RunningConfig.of(List.of(), seen.pods(), seen.configMaps().values());

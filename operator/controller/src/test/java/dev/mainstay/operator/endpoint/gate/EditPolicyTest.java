@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.DataPlanes;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.endpoint.facts.RunningConfig;
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -18,7 +18,7 @@ import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Allocation.Instance;
-import dev.mainstay.operator.vrrp.plan.Allocation.Seat;
+import dev.mainstay.operator.vrrp.plan.Allocation.VrrpMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,7 +87,11 @@ class EditPolicyTest {
       String first, String second, String source, String expected) {
     // Given
     var seats =
-        Map.of("cp-1", new Seat(254, first, ip(source)), "cp-2", new Seat(170, second, ip(source)));
+        Map.of(
+            "cp-1",
+            new VrrpMember(254, first, ip(source)),
+            "cp-2",
+            new VrrpMember(170, second, ip(source)));
     var allocation = new Allocation(0, Map.of(FIRST, new Instance(51, seats)));
 
     // Then
@@ -138,7 +142,7 @@ class EditPolicyTest {
   }
 
   private static SnapshotBuilder snapshot(String fields, Set<IpAddress> serving) {
-    var seat = new Seat(254, "eth0", ip("192.0.2.11"));
+    var seat = new VrrpMember(254, "eth0", ip("192.0.2.11"));
     var instance = new Instance(51, Map.of("cp-1", seat, "cp-2", seat));
     var running = new RunningConfig(BOTH, Set.of(6443), Optional.of(Map.of()), Optional.of(51));
     return new SnapshotBuilder(

@@ -58,23 +58,23 @@ class EndpointPolicyTest {
 
   static Stream<Arguments> badInput() {
     return Stream.of(
-        Arguments.of(spec("192.0.2.12", null, 8443), EndpointReason.ADDRESS_IS_A_NODES),
-        Arguments.of(spec("192.0.2.50", null, 8443), EndpointReason.ADDRESS_IS_A_NODES),
+        Arguments.of(spec("192.0.2.12", null, 8443), EndpointReason.ADDRESS_BELONGS_TO_NODE),
+        Arguments.of(spec("192.0.2.50", null, 8443), EndpointReason.ADDRESS_BELONGS_TO_NODE),
         Arguments.of(spec("10.244.1.7", null, 8443), EndpointReason.ADDRESS_IN_POD_RANGE),
         Arguments.of(spec("10.100.0.1", null, 8443), EndpointReason.ADDRESS_IN_SERVICE_RANGE),
         Arguments.of(spec("192.0.2.200", null, 8443), EndpointReason.ADDRESS_TAKEN),
         Arguments.of(spec("192.0.2.100", null, 7443), EndpointReason.PORT_TAKEN),
-        Arguments.of(spec("192.0.2.100", null, 9100), EndpointReason.PORT_IN_USE),
+        Arguments.of(spec("192.0.2.100", null, 9100), EndpointReason.PORT_IN_USE_ON_NODE),
         Arguments.of(spec("192.0.2.100", "bond0", 8443), EndpointReason.INTERFACE_MISSING),
         Arguments.of(spec("192.0.2.100", "lo0", 8443), EndpointReason.INTERFACE_MISSING),
         Arguments.of(spec("198.51.100.9", null, 8443), EndpointReason.NO_INTERFACE_FOR_ADDRESS),
-        Arguments.of(spec("192.0.2.0", null, 8443), EndpointReason.ADDRESS_NOT_A_HOSTS),
-        Arguments.of(spec("192.0.2.255", null, 8443), EndpointReason.ADDRESS_NOT_A_HOSTS),
+        Arguments.of(spec("192.0.2.0", null, 8443), EndpointReason.ADDRESS_NOT_USABLE),
+        Arguments.of(spec("192.0.2.255", null, 8443), EndpointReason.ADDRESS_NOT_USABLE),
         Arguments.of(spec("192.0.2.999", null, 8443), EndpointReason.MALFORMED_FIELD),
         Arguments.of(spec("'::ffff:192.0.2.7'", null, 8443), EndpointReason.MALFORMED_FIELD),
         Arguments.of(spec("192.0.2.100", "'eth0 ;'", 8443), EndpointReason.MALFORMED_FIELD),
-        Arguments.of(spec("192.0.2.100", null, 22), EndpointReason.PORT_IN_USE),
-        Arguments.of(spec("192.0.2.100", null, 9100), EndpointReason.PORT_IN_USE),
+        Arguments.of(spec("192.0.2.100", null, 22), EndpointReason.PORT_IN_USE_ON_NODE),
+        Arguments.of(spec("192.0.2.100", null, 9100), EndpointReason.PORT_IN_USE_ON_NODE),
         Arguments.of(
             Specs.of("virtualIPs: [{address: 192.0.2.100, preferredNode: cp-9}]"),
             EndpointReason.PREFERRED_NODE_MISSING));
@@ -152,7 +152,7 @@ class EndpointPolicyTest {
   @CsvSource({"cp-1, , Allow", "new, , Allow", "cp-1, eth1, Allow", "cp-1, eth7, Reject"})
   void lostNetworkDoesNotBlockChanges(String name, @Nullable String nic, String verdict) {
     // Given
-    var seat = new Allocation.Seat(254, "eth1", ip("198.51.100.11"));
+    var seat = new Allocation.VrrpMember(254, "eth1", ip("198.51.100.11"));
     var given = new Allocation.Instance(51, Map.of("cp-1", seat));
     var node =
         new NodeFacts(
@@ -215,7 +215,8 @@ class EndpointPolicyTest {
 
     assertThat(verdict(spec("192.0.2.100", null, 8443), List.of()))
         .isInstanceOfSatisfying(
-            Verdict.Reject.class, r -> assertThat(r.reason()).isEqualTo(EndpointReason.NO_NODES));
+            Verdict.Reject.class,
+            r -> assertThat(r.reason()).isEqualTo(EndpointReason.NO_NODES_SELECTED));
     assertThat(verdict(spec("192.0.2.100", null, 8443), silent))
         .isInstanceOfSatisfying(
             Verdict.Hold.class,

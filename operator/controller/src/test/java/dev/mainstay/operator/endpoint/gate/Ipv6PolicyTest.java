@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
@@ -47,7 +47,7 @@ class Ipv6PolicyTest {
         Specs.of(
             "virtualIPs: [{address: 192.0.2.100}, {address: '%s', interface: %s}]"
                 .formatted(address, nic));
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(spec)
             .nodes(List.of(node(1, "", has)))
             .otherNode("worker", List.of("fd00:0:0:0:0:0:0:21"), List.of("fd00:1::/64"))
@@ -78,7 +78,7 @@ class Ipv6PolicyTest {
   void ipv4IsRefusedIfTheNodesHaveOnlyIpv6(
       String address, String first, String second, boolean refused) {
     // Given
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(Specs.of("virtualIPs: [{address: '%s'}]".formatted(address)))
             .node("cp-1", IpAddress.parse(first).orElse(null), false)
             .node("cp-2", IpAddress.parse(second).orElse(null), false)
@@ -95,7 +95,7 @@ class Ipv6PolicyTest {
   void nodeThatLostItsAddressStopsNothing() {
     // Given
     var spec = Specs.of(ADDRESSES);
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(spec)
             .allocation(Plans.first(spec, List.of(node(1), node(2))).allocation())
             .served(FOUR, SIX)
@@ -109,7 +109,7 @@ class Ipv6PolicyTest {
   @Test
   void consentTakesAnySpellingAndNothingForTheShell() {
     // Given
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(Specs.of(ADDRESSES))
             .annotation(Labels.GIVE_UP, "FD00:0::100,$(a:b)")
             .build();

@@ -7,7 +7,7 @@ import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.Words;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
@@ -48,7 +48,7 @@ class NodePolicyTest {
     }
   }
 
-  private static Snapshot input(List<NodeFacts> nodes, List<String> incomplete) {
+  private static EndpointFacts input(List<NodeFacts> nodes, List<String> incomplete) {
     return new SnapshotBuilder(Specs.with("")).nodes(nodes).missing(incomplete).build();
   }
 }

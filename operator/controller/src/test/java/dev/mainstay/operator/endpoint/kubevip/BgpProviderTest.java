@@ -6,7 +6,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.testing.Golden;
@@ -34,7 +34,7 @@ class BgpProviderTest {
   void onePodOnEachNodeAnnouncesAllAddresses() throws IOException {
     // Given
     Golden golden = Golden.of("children", "bgp");
-    Snapshot seen = snapshot(ADDRESSES + BGP).build();
+    EndpointFacts seen = snapshot(ADDRESSES + BGP).build();
     EndpointPlan plan = seen.plan();
     BgpProvider provider = provider(seen.spec());
 
@@ -59,7 +59,7 @@ class BgpProviderTest {
   @Test
   void routerIdIsTheIpv4AddressOfEachNode() {
     // Given
-    Snapshot seen = snapshot(ADDRESSES + BGP).build();
+    EndpointFacts seen = snapshot(ADDRESSES + BGP).build();
     BgpProvider provider = provider(seen.spec());
 
     // When
@@ -86,7 +86,7 @@ class BgpProviderTest {
       })
   void refusesWhatDoesNotWorkWithRouters(String addresses, String complaint) {
     // When
-    Snapshot seen = snapshot(addresses + ", " + BGP).build();
+    EndpointFacts seen = snapshot(addresses + ", " + BGP).build();
 
     // Then
     assertThat(complaint(seen)).contains(complaint);
@@ -97,7 +97,7 @@ class BgpProviderTest {
   @Test
   void refusesSecondResourceWithSameRouter() {
     // When
-    Snapshot seen =
+    EndpointFacts seen =
         snapshot("virtualIPs: [{address: 203.0.113.5}], " + BGP)
             .older("first", Specs.of("virtualIPs: [{address: 203.0.113.9}], " + BGP))
             .build();
@@ -106,7 +106,7 @@ class BgpProviderTest {
     assertThat(complaint(seen)).contains("names 192.0.2.", "Add the virtual IPs to first instead.");
   }
 
-  private static String complaint(Snapshot seen) {
+  private static String complaint(EndpointFacts seen) {
     return provider(seen.spec()).mayServe(seen) instanceof Verdict.Reject r ? r.message() : "";
   }
 

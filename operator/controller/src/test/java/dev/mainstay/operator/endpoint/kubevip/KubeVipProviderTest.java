@@ -16,7 +16,7 @@ import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -130,7 +130,8 @@ class KubeVipProviderTest {
             "cp-2", List.of("cp-1"), List.of("198.51.100.100"), "Requested", "", null, null, null);
 
     // When
-    Optional<Step> step = provider.release("main", state(texts, Group.nodes(plan, texts)), run);
+    Optional<RolloutStep> step =
+        provider.release("main", state(texts, Group.nodes(plan, texts)), run);
 
     // Then
     assertThat(step)

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.status.Verdict;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +20,7 @@ class ObjectionsTest {
   })
   void ipv6IsRefusedWithTheReason(String kubeVip, String reason) {
     // Given
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(Specs.of(ADDRESSES + ", provider: KubeVip, kubeVip: " + kubeVip))
             .nodes(List.of(node(1)))
             .build();

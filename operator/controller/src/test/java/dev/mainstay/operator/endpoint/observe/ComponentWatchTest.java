@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.ComponentState;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ControlPlaneComponent;
-import dev.mainstay.operator.status.Truth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -56,7 +56,7 @@ class ComponentWatchTest implements ComponentWatch.Source {
 
   @ParameterizedTest
   @CsvSource({"cp-2, 30, FALSE", "cp-2, 32, UNKNOWN", "another, 0, UNKNOWN"})
-  void pageCountsForItsOwnNodeAndForHalfAMinute(String node, int silence, Truth runs) {
+  void pageCountsForItsOwnNodeAndForHalfAMinute(String node, int silence, ConditionStatus runs) {
     // Given
     peer = Optional.of(new ComponentWatch.Page(node, Map.of(SCHEDULER, ComponentState.DOWN)));
     pass(2);

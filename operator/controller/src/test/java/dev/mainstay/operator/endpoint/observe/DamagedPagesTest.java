@@ -2,7 +2,7 @@ package dev.mainstay.operator.endpoint.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,7 +20,8 @@ class DamagedPagesTest {
     assertThat(JsonPages.read(JsonPages.STATUS)).isNotEmpty();
     assertThat(JsonPages.read(JsonPages.OBSERVATIONS))
         .hasAtLeastOneElementOfType(PeerTransitions.Observations.class);
-    assertThat(JsonPages.read(JsonPages.CURES)).hasAtLeastOneElementOfType(CureNotes.Page.class);
+    assertThat(JsonPages.read(JsonPages.CURES))
+        .hasAtLeastOneElementOfType(NoSpaceRecoveryNotes.Page.class);
   }
 
   @ParameterizedTest

@@ -4,7 +4,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.EndpointSamples;
-import dev.mainstay.operator.endpoint.observe.NodeSight.Heartbeat;
+import dev.mainstay.operator.endpoint.observe.NodeObservation.Heartbeat;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -21,8 +21,8 @@ class HeartbeatTest {
    * Each word is one answer. It consists of the agent's time (a dash for none) and the second at
    * which the answer arrived.
    */
-  private static NodeSight after(String answers) {
-    var sight = new NodeSight("cp-1", null, null, 0);
+  private static NodeObservation after(String answers) {
+    var sight = new NodeObservation("cp-1", null, null, 0);
     Heartbeat agent = Heartbeat.NONE;
     for (String answer : answers.split(" ", -1)) {
       String time = answer.substring(0, 1);
@@ -51,7 +51,7 @@ class HeartbeatTest {
     Instant now = T0.plusSeconds(Long.parseLong(answers.substring(answers.lastIndexOf(' ') + 2)));
 
     // When
-    NodeSight sight = after(answers);
+    NodeObservation sight = after(answers);
 
     // Then
     assertThat(sight.fresh(now).isEmpty()).isEqualTo(silent);
@@ -66,16 +66,16 @@ class HeartbeatTest {
 
     // Then
     assertThat(heard.holders(T0.plusSeconds(6)).claims()).containsKey(ip("192.0.2.100"));
-    assertThat(silent.holders(T0.plusSeconds(7))).isEqualTo(HolderSight.NOTHING);
+    assertThat(silent.holders(T0.plusSeconds(7))).isEqualTo(HolderObservation.NOTHING);
   }
 
   @Test
   void silenceOfAgentIsReportedWithItsStart() {
     // Given
-    NodeSight before = after("a0 a1 a2 a3 a4 a5 a6");
+    NodeObservation before = after("a0 a1 a2 a3 a4 a5 a6");
 
     // When
-    NodeSight now = after("a0 a1 a2 a3 a4 a5 a6 a7");
+    NodeObservation now = after("a0 a1 a2 a3 a4 a5 a6 a7");
 
     // Then
     assertThat(now.differsFrom(before)).isTrue();

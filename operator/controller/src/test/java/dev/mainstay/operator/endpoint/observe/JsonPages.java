@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import dev.mainstay.operator.etcd.repair.io.CureNotes;
+import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import dev.mainstay.operator.protocol.report.NodeReportReader;
 import java.lang.reflect.RecordComponent;
 import java.time.Instant;
@@ -61,7 +61,7 @@ final class JsonPages {
     return Stream.of(
             new NodeReportReader(JSON).read(page),
             FETCHER.parsed(page, PeerTransitions.Observations.class),
-            FETCHER.parsed(page, CureNotes.Page.class),
+            FETCHER.parsed(page, NoSpaceRecoveryNotes.Page.class),
             FETCHER.parsed(page, ComponentWatch.Page.class))
         .<Object>flatMap(Optional::stream)
         .toList();

@@ -37,7 +37,7 @@ class NodePollerTest {
         "cp-1", ip("127.0.0.1"), server.port(), fetcher, Clock.systemUTC(), cluster, () -> {});
   }
 
-  private static void await(NodePoller poller, Predicate<NodeSight> expected)
+  private static void await(NodePoller poller, Predicate<NodeObservation> expected)
       throws InterruptedException {
     Instant end = Instant.now().plus(Duration.ofSeconds(20));
     while (!expected.test(poller.sight())) {

@@ -70,7 +70,7 @@ class PeerTransitionsTest {
         .isEqualTo(
             Map.of(
                 "cp-2",
-                new HolderSight(
+                new HolderObservation(
                     Map.of(VIP, "cp-1"),
                     Map.of(VIP, Set.of("cp-3")),
                     Map.of(VIP, Set.of("cp-1", "cp-3")),

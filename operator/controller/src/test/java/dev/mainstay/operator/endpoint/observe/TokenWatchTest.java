@@ -3,8 +3,8 @@ package dev.mainstay.operator.endpoint.observe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.TokenAnswer;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +47,7 @@ class TokenWatchTest {
           a a, 401 401, 401 401    | UNKNOWN | Too few
           a a a, a - -, a - -      | UNKNOWN | Too few
           """)
-  void lastingDifferenceNamesTheMinority(String rounds, Truth result, String message) {
+  void lastingDifferenceNamesTheMinority(String rounds, ConditionStatus result, String message) {
     // When
     Stream.of(rounds.split(", ", -1)).forEach(this::round);
 

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.Withdrawals;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ class AnnouncementTest {
       })
   void oneNodeIsEnoughForClients(String states, String available, String everywhere) {
     // When
-    Snapshot seen = snapshot(states);
+    EndpointFacts seen = snapshot(states);
 
     // Then
     assertThat(text(Announcement.available(seen))).isEqualTo(available);
@@ -80,12 +80,12 @@ class AnnouncementTest {
     assertThat(moves).extracting(Transition::from).containsExactly("cp-1");
   }
 
-  private static String text(Line line) {
+  private static String text(ConditionResult line) {
     return line.truth().text() + " " + line.reason().text();
   }
 
   /** {@code states}: of the address on cp-1, cp-2 and so on. */
-  static Snapshot snapshot(String states) {
+  static EndpointFacts snapshot(String states) {
     var builder =
         new SnapshotBuilder(
             Specs.of(

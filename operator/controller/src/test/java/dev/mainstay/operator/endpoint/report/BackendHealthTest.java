@@ -10,9 +10,9 @@ import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +44,14 @@ class BackendHealthTest {
           200 403 500, 200 403 500, FALSE,   SOME_DO_NOT_ANSWER,     1 of 3
           """)
   void refusedCheckIsToldFromFailingServer(
-      String a, String b, Truth truth, EndpointReason reason, String message) {
+      String a, String b, ConditionStatus truth, EndpointReason reason, String message) {
     // When
-    Line line = health(report(a, b));
+    ConditionResult line = health(report(a, b));
 
     // Then
-    assertThat(line).extracting(Line::truth, Line::reason).containsExactly(truth, reason);
+    assertThat(line)
+        .extracting(ConditionResult::truth, ConditionResult::reason)
+        .containsExactly(truth, reason);
     assertThat(line.message()).contains(message);
   }
 
@@ -83,7 +85,7 @@ class BackendHealthTest {
     seen.refusedCertificates.put("cp-2", "has expired");
 
     // When
-    Line line = health(report(answers, answers));
+    ConditionResult line = health(report(answers, answers));
 
     // Then
     assertThat(line.reason()).isEqualTo(EndpointReason.CERTIFICATE_REFUSED);
@@ -93,7 +95,8 @@ class BackendHealthTest {
   @Test
   void excludedServerIsToldFromFailingServer() {
     // When
-    Line line = health(report("200 200 500", "200 200 500").withExcluded(List.of("cp-3")));
+    ConditionResult line =
+        health(report("200 200 500", "200 200 500").withExcluded(List.of("cp-3")));
 
     // Then
     assertThat(line.reason()).isEqualTo(EndpointReason.OTHER_CLUSTER);
@@ -109,7 +112,8 @@ class BackendHealthTest {
   void firewallBetweenTheNodesIsToldFromFailingServers(
       String first, String second, String third, String message) {
     // When
-    Line line = health(report(first, first), report(second, second), report(third, third));
+    ConditionResult line =
+        health(report(first, first), report(second, second), report(third, third));
 
     // Then
     assertThat(line.reason()).isEqualTo(EndpointReason.SOME_DO_NOT_ANSWER);
@@ -121,7 +125,7 @@ class BackendHealthTest {
     return new NodeReport("cp-1", null, null, pair, null, null, false, null);
   }
 
-  private Line health(NodeReport... reports) {
+  private ConditionResult health(NodeReport... reports) {
 
     NODES.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
     for (int i = 0; i < reports.length; i++) {

@@ -4,9 +4,9 @@ import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,22 +21,23 @@ class CertificateCoverageTest {
   @Test
   void conditionIsTrueWhenAllCertificatesNameAllAddresses() {
     // When
-    Line line = ofKubeadm(Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")));
+    ConditionResult line =
+        ofKubeadm(Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")));
 
     // Then
-    assertThat(line.truth()).isEqualTo(Truth.TRUE);
+    assertThat(line.truth()).isEqualTo(ConditionStatus.TRUE);
     assertThat(line.message()).endsWith("; cp-2 does not answer.");
   }
 
   @Test
   void missingAddressIsNamedWithServersAndGuide() {
     // When
-    Line line =
+    ConditionResult line =
         ofKubeadm(
             Map.of("cp-1", names("192.0.2.100"), "cp-2", names("192.0.2.100", "192.0.2.101")));
 
     // Then
-    assertThat(line.truth()).isEqualTo(Truth.FALSE);
+    assertThat(line.truth()).isEqualTo(ConditionStatus.FALSE);
     assertThat(line.message())
         .startsWith("The API server's certificate lacks virtual IP 192.0.2.101 on cp-1:")
         .contains("add 192.0.2.101 to apiServer.certSANs", "step 1 of docs/existing-cluster.md")
@@ -55,7 +56,8 @@ class CertificateCoverageTest {
           """)
   void otherDistributionsGetTheirOwnCommandsOrNone(Layout layout, String remedy) {
     // When
-    Line line = CertificateCoverage.of(VIPS, NODES, Map.of("cp-1", names("192.0.2.100")), layout);
+    ConditionResult line =
+        CertificateCoverage.of(VIPS, NODES, Map.of("cp-1", names("192.0.2.100")), layout);
 
     // Then
     assertThat(line.message()).endsWith(remedy).doesNotContain("kubeadm");
@@ -63,14 +65,14 @@ class CertificateCoverageTest {
 
   @Test
   void conditionIsUnknownWithoutHandshake() {
-    assertThat(ofKubeadm(Map.of()).truth()).isEqualTo(Truth.UNKNOWN);
+    assertThat(ofKubeadm(Map.of()).truth()).isEqualTo(ConditionStatus.UNKNOWN);
   }
 
   private static Set<IpAddress> names(String... addresses) {
     return Set.copyOf(ips(addresses));
   }
 
-  private static Line ofKubeadm(Map<String, Set<IpAddress>> certificates) {
+  private static ConditionResult ofKubeadm(Map<String, Set<IpAddress>> certificates) {
     return CertificateCoverage.of(VIPS, NODES, certificates, Layout.KUBEADM);
   }
 }

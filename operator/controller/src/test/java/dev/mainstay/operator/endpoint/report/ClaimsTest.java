@@ -12,9 +12,9 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.report.EventTexts.Item;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Truth;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,7 +50,8 @@ class ClaimsTest {
     var seen = agents.build();
 
     // Then
-    assertThat(BackendHealth.of(seen, seen.plan(), Duration.ZERO).truth()).isEqualTo(Truth.UNKNOWN);
+    assertThat(BackendHealth.of(seen, seen.plan(), Duration.ZERO).truth())
+        .isEqualTo(ConditionStatus.UNKNOWN);
     assertThat(FaultTolerance.of(seen, false).message()).doesNotContain("API server", "cp-1");
   }
 
@@ -103,7 +104,7 @@ class ClaimsTest {
   })
   void kubeVipStaysWhileAKubeletMayNeedIt(String server, String advice) {
     // Given
-    var waits = new Step.Wait(EndpointReason.ADDRESS_MANAGED, "Stop kube-vip.");
+    var waits = new RolloutStep.Wait(EndpointReason.ADDRESS_MANAGED_BY_KUBE_VIP, "Stop kube-vip.");
 
     // When
     var status = cluster.kubeletsUse(server).step(waits).status();
@@ -117,7 +118,7 @@ class ClaimsTest {
   @CsvSource({"ROLLING, true", "SWITCHING_OVER, true", "WAITING_FOR_AGENTS, false"})
   void plannedWorkIsNoWarning(EndpointReason reason, boolean normal) {
     // When
-    var status = cluster.step(new Step.Wait(reason, "text")).after(healthy);
+    var status = cluster.step(new RolloutStep.Wait(reason, "text")).after(healthy);
 
     // Then
     assertThat(EventTexts.of(healthy, status)).extracting(Item::good).containsExactly(normal);
@@ -126,7 +127,7 @@ class ClaimsTest {
   @Test
   void endOfAPauseOrStallIsToldInWords() {
     // Given
-    var stop = new Step.Stop(EndpointReason.PORT_IN_USE, "text");
+    var stop = new RolloutStep.Stop(EndpointReason.PORT_IN_USE_ON_NODE, "text");
     var before = new ObservedCluster(3).holder("cp-1").spec("paused: true").step(stop).status();
 
     // Then

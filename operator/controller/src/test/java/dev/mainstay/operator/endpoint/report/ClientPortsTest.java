@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.PortCheck.Result;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,12 @@ class ClientPortsTest {
           OPEN    | REFUSED      | REFUSED | true  | FALSE     | a Service that has the virtual IP in spec.externalIPs
           """)
   void replicasOnOtherNodesDecide(
-      Result holder, Result second, Result third, boolean was, Truth available, String message) {
+      Result holder,
+      Result second,
+      Result third,
+      boolean was,
+      ConditionStatus available,
+      String message) {
     // Given
     Map<String, PortCheck> checks = new HashMap<>();
     Result[] results = {holder, second, third};
@@ -46,7 +51,7 @@ class ClientPortsTest {
     }
 
     // When
-    Line line = ClientPorts.of("It answers.", List.of(VIP), Map.of(VIP, checks), was);
+    ConditionResult line = ClientPorts.of("It answers.", List.of(VIP), Map.of(VIP, checks), was);
 
     // Then
     assertThat(line.truth()).isEqualTo(available);

@@ -4,10 +4,10 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static dev.mainstay.operator.testing.Addresses.ips;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,12 +37,12 @@ class ClusterUseTest {
   })
   void conditionIsTrueWhenConfigMapNamesVirtualIpAndPort(String server, boolean uses) {
     // When
-    Line line =
+    ConditionResult line =
         ClusterUse.of(
             ADDRESSES, 6443, 6443, List.of(new NamedServer("kube-system/kube-proxy", server)), DNS);
 
     // Then
-    assertThat(line.truth()).isEqualTo(uses ? Truth.TRUE : Truth.FALSE);
+    assertThat(line.truth()).isEqualTo(uses ? ConditionStatus.TRUE : ConditionStatus.FALSE);
     assertThat(line.message()).contains("ConfigMap kube-system/kube-proxy");
     assertThat(line.message().contains("pod network")).isEqualTo(uses);
   }
@@ -50,10 +50,10 @@ class ClusterUseTest {
   @Test
   void conditionIsUnknownWithoutKubeadmConfigMaps() {
     // When
-    Line line = ClusterUse.of(ADDRESSES, 6443, 6443, List.of(), DNS);
+    ConditionResult line = ClusterUse.of(ADDRESSES, 6443, 6443, List.of(), DNS);
 
     // Then
-    assertThat(line.truth()).isEqualTo(Truth.UNKNOWN);
+    assertThat(line.truth()).isEqualTo(ConditionStatus.UNKNOWN);
     assertThat(line.message()).contains("nothing was checked");
   }
 
@@ -63,7 +63,8 @@ class ClusterUseTest {
     var named = List.of(new NamedServer(NamedServer.KUBEADM, "192.0.2.100"));
 
     // Then
-    assertThat(ClusterUse.of(ADDRESSES, 8443, 6443, named, DNS).truth()).isEqualTo(Truth.FALSE);
+    assertThat(ClusterUse.of(ADDRESSES, 8443, 6443, named, DNS).truth())
+        .isEqualTo(ConditionStatus.FALSE);
   }
 
   @ParameterizedTest

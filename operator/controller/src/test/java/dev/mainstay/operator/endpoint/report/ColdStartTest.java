@@ -8,7 +8,7 @@ import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.status.Line;
+import dev.mainstay.operator.status.ConditionResult;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,7 +50,7 @@ class ColdStartTest {
           """)
   void oneKubeletServerDecidesCondition(String server, String condition) {
     // When
-    Line line = line(server);
+    ConditionResult line = line(server);
 
     // Then
     assertThat(line.truth().text() + " " + line.reason().text()).isEqualTo(condition);
@@ -96,7 +96,7 @@ class ColdStartTest {
     assertThat(ColdStart.kubeletNeedsAddress(seen)).isEqualTo(needed);
   }
 
-  private static Line line(String server) {
+  private static ConditionResult line(String server) {
     return ColdStart.of(
         List.of(VIP),
         8443,

@@ -8,7 +8,7 @@ import dev.mainstay.operator.endpoint.LocalServer;
 import dev.mainstay.operator.endpoint.LocalServer.Page;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
@@ -85,7 +85,7 @@ class EndpointMetricsTest {
   void holdersAreCountedFromFreshReports(String nodes, double holders) {
     // Given: V: the node has the address, o: it has another one, -: it has none, ?: it no longer
     // answers
-    Map<String, NodeSight> sights = new HashMap<>();
+    Map<String, NodeObservation> sights = new HashMap<>();
     for (String node : nodes.isEmpty() ? new String[0] : nodes.split(" ", -1)) {
       String name = "cp-" + (sights.size() + 1);
       String address = node.equals("o") ? "192.0.2.11" : "192.0.2.10";
@@ -93,7 +93,7 @@ class EndpointMetricsTest {
       var vrrp = new NodeReport.Vrrp(ip(address), "eth0", "MASTER", null, present);
       var report = EndpointSamples.report(name, vrrp);
       int failures = node.equals("?") ? 1 : 0;
-      sights.put(name, new NodeSight(name, report, Instant.EPOCH, failures));
+      sights.put(name, new NodeObservation(name, report, Instant.EPOCH, failures));
     }
 
     // When

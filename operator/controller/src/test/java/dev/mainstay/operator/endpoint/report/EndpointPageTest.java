@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -109,7 +109,7 @@ class EndpointPageTest {
   @Test
   void holderThatOnlyNearsItsLimitGetsNoRemark() {
     // Given
-    NodeSight holder = withLoad(node("cp-1", 3, VIP), new ConnectionLoad(8000, false));
+    NodeObservation holder = withLoad(node("cp-1", 3, VIP), new ConnectionLoad(8000, false));
     var view = view(Map.of(VIP, answering("cp-1")), List.of(holder));
 
     // When
@@ -119,12 +119,13 @@ class EndpointPageTest {
     assertThat(EndpointPage.remarks(report.addresses().getFirst(), report.nodes())).isEmpty();
   }
 
-  private static EndpointView view(Map<IpAddress, AddressView> addresses, List<NodeSight> nodes) {
-    return new EndpointView(addresses, sights(nodes.toArray(NodeSight[]::new)), List.of());
+  private static EndpointView view(
+      Map<IpAddress, AddressView> addresses, List<NodeObservation> nodes) {
+    return new EndpointView(addresses, sights(nodes.toArray(NodeObservation[]::new)), List.of());
   }
 
-  private static Map<String, NodeSight> sights(NodeSight... nodes) {
-    return Stream.of(nodes).collect(Collectors.toMap(NodeSight::node, n -> n));
+  private static Map<String, NodeObservation> sights(NodeObservation... nodes) {
+    return Stream.of(nodes).collect(Collectors.toMap(NodeObservation::node, n -> n));
   }
 
   private static AddressView answering(String holder) {
@@ -139,35 +140,36 @@ class EndpointPageTest {
     return new Transition(VIP, from, to, NOW.minus(ago), outage, outage / 25, "cp-4");
   }
 
-  private static NodeSight full(NodeSight node) {
+  private static NodeObservation full(NodeObservation node) {
     return withLoad(node, new ConnectionLoad(8000, true));
   }
 
-  private static NodeSight withLoad(NodeSight node, ConnectionLoad load) {
-    return new NodeSight(node.node(), node.report().withConnectionLoad(load), NOW, 0);
+  private static NodeObservation withLoad(NodeObservation node, ConnectionLoad load) {
+    return new NodeObservation(node.node(), node.report().withConnectionLoad(load), NOW, 0);
   }
 
   /** A healthy node whose kernel has these addresses. */
-  private static NodeSight node(String name, int apiServers, IpAddress... addresses) {
+  private static NodeObservation node(String name, int apiServers, IpAddress... addresses) {
     List<Vrrp> vrrp =
         Stream.of(VIP, SECOND)
             .map(a -> vrrp(a, List.of(addresses).contains(a) ? "MASTER" : "BACKUP"))
             .toList();
     List<String> down = Stream.of("cp-1", "cp-2", "cp-3").limit(3 - apiServers).toList();
-    return new NodeSight(name, report(name, vrrp, true, apiServers, down), NOW, 0);
+    return new NodeObservation(name, report(name, vrrp, true, apiServers, down), NOW, 0);
   }
 
-  private static NodeSight unfit(String name) {
-    return new NodeSight(
+  private static NodeObservation unfit(String name) {
+    return new NodeObservation(
         name, report(name, List.of(vrrp(VIP, "FAULT")), false, 2, List.of()), NOW, 0);
   }
 
-  private static NodeSight silent(String name, int seconds) {
-    return new NodeSight(name, node(name, 3, VIP).report(), NOW.minusSeconds(seconds), seconds);
+  private static NodeObservation silent(String name, int seconds) {
+    return new NodeObservation(
+        name, node(name, 3, VIP).report(), NOW.minusSeconds(seconds), seconds);
   }
 
-  private static NodeSight never(String name) {
-    return new NodeSight(name, null, null, 9);
+  private static NodeObservation never(String name) {
+    return new NodeObservation(name, null, null, 9);
   }
 
   private static Vrrp vrrp(IpAddress address, String state) {

@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.EndpointTargets;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashMap;
@@ -58,16 +58,16 @@ class FaultToleranceTest {
           MASTER23 BACKUP23 BACKUP23, 9,    TRUE
           """)
   void addressSurvivesIfAnotherNodeCanHoldItAndReachesAnApiServer(
-      String nodes, int lost, Truth survives) {
+      String nodes, int lost, ConditionStatus survives) {
     // Given
-    Map<String, NodeSight> sights = sights(nodes);
+    Map<String, NodeObservation> sights = sights(nodes);
 
     // When
     var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), "cp-" + lost, Set.of(), NOW);
 
     // Then
     assertThat(outlook.survives()).isEqualTo(survives);
-    assertThat(outlook.message().isEmpty()).isEqualTo(survives == Truth.TRUE);
+    assertThat(outlook.message().isEmpty()).isEqualTo(survives == ConditionStatus.TRUE);
   }
 
   /**
@@ -76,29 +76,29 @@ class FaultToleranceTest {
    */
   @ParameterizedTest(name = "losing {0}: {1}")
   @CsvSource({"cp-1, TRUE", "cp-2, FALSE", "cp-3, TRUE"})
-  void nodeIsNeededIfNoOtherRunsOneOfItsAddresses(String lost, Truth survives) {
+  void nodeIsNeededIfNoOtherRunsOneOfItsAddresses(String lost, ConditionStatus survives) {
     // Given
     IpAddress second = ip("198.51.100.100");
-    Map<String, NodeSight> sights = sights("MASTER23 BACKUP23 BACKUP23");
+    Map<String, NodeObservation> sights = sights("MASTER23 BACKUP23 BACKUP23");
     sights.put("cp-2", sight("cp-2", "BACKUP23", ADDRESS, second));
 
     // When
-    Truth disruption =
+    ConditionStatus disruption =
         FaultTolerance.ifLost("main", view(sights, ADDRESS, second), lost, Set.of(), NOW)
             .survives();
-    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, second), false);
+    ConditionResult condition = FaultTolerance.of(snapshot(sights, ADDRESS, second), false);
 
     // Then
     assertThat(disruption).isEqualTo(survives);
-    assertThat(condition.truth()).isEqualTo(Truth.FALSE);
+    assertThat(condition.truth()).isEqualTo(ConditionStatus.FALSE);
     assertThat(condition.message()).contains("a failure of cp-2 cannot be tolerated now");
   }
 
   @ParameterizedTest(name = "losing {0}: {1}")
   @CsvSource({"cp-1, FALSE", "cp-2, TRUE"})
-  void cordonedNodeIsNoSuccessor(String lost, Truth survives) {
+  void cordonedNodeIsNoSuccessor(String lost, ConditionStatus survives) {
     // Given
-    Map<String, NodeSight> sights = sights("MASTER22 BACKUP22");
+    Map<String, NodeObservation> sights = sights("MASTER22 BACKUP22");
 
     // When
     var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), lost, Set.of("cp-2"), NOW);
@@ -112,17 +112,17 @@ class FaultToleranceTest {
   void addressThatNoNodeRunsKeepsNoNodeFromFailing() {
     // Given
     IpAddress refused = ip("203.0.113.100");
-    Map<String, NodeSight> sights = sights("BACKUP23 BACKUP23 BACKUP23");
+    Map<String, NodeObservation> sights = sights("BACKUP23 BACKUP23 BACKUP23");
 
     // When
-    Truth disruption =
+    ConditionStatus disruption =
         FaultTolerance.ifLost("main", view(sights, ADDRESS, refused), "cp-1", Set.of(), NOW)
             .survives();
-    Line condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused), false);
+    ConditionResult condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused), false);
 
     // Then
-    assertThat(disruption).isEqualTo(Truth.TRUE);
-    assertThat(condition.truth()).isEqualTo(Truth.TRUE);
+    assertThat(disruption).isEqualTo(ConditionStatus.TRUE);
+    assertThat(condition.truth()).isEqualTo(ConditionStatus.TRUE);
   }
 
   @Test
@@ -161,15 +161,15 @@ class FaultToleranceTest {
             List.of(),
             true,
             new NodeReport.Kubelet(""));
-    Map<String, NodeSight> sights = sights("silent silent");
-    sights.put("cp-1", new NodeSight("cp-1", report, NOW, 0));
+    Map<String, NodeObservation> sights = sights("silent silent");
+    sights.put("cp-1", new NodeObservation("cp-1", report, NOW, 0));
 
     // Then
     assertThat(FaultTolerance.doesWithout("main", view(sights, ADDRESS), "cp-2", Set.of(), NOW))
         .isEqualTo(spare);
   }
 
-  private static EndpointView view(Map<String, NodeSight> sights, IpAddress... addresses) {
+  private static EndpointView view(Map<String, NodeObservation> sights, IpAddress... addresses) {
     Map<IpAddress, AddressView> seen = new HashMap<>();
     Stream.of(addresses).forEach(a -> seen.put(a, new AddressView(null, false, null, null)));
     return new EndpointView(seen, sights, List.of());
@@ -195,7 +195,7 @@ class FaultToleranceTest {
     builder.otherNode("cp-9", "192.0.2.9").apiServer(server);
 
     // When
-    Line line = FaultTolerance.of(builder.build(), false);
+    ConditionResult line = FaultTolerance.of(builder.build(), false);
 
     // Then
     assertThat(line.message())
@@ -203,7 +203,8 @@ class FaultToleranceTest {
         .doesNotContain(saysNot);
   }
 
-  private static Snapshot snapshot(Map<String, NodeSight> sights, IpAddress... addresses) {
+  private static EndpointFacts snapshot(
+      Map<String, NodeObservation> sights, IpAddress... addresses) {
     String virtualIps =
         Stream.of(addresses).map("{address: %s}"::formatted).collect(Collectors.joining(", "));
     var builder = new SnapshotBuilder(Specs.of("virtualIPs: [" + virtualIps + "]"));
@@ -211,8 +212,8 @@ class FaultToleranceTest {
     return builder.build();
   }
 
-  private static Map<String, NodeSight> sights(String nodes) {
-    Map<String, NodeSight> sights = new HashMap<>();
+  private static Map<String, NodeObservation> sights(String nodes) {
+    Map<String, NodeObservation> sights = new HashMap<>();
     for (String text : nodes.split(" ", -1)) {
       String node = "cp-" + (sights.size() + 1);
       sights.put(node, sight(node, text, ADDRESS));
@@ -220,9 +221,9 @@ class FaultToleranceTest {
     return sights;
   }
 
-  private static NodeSight sight(String node, String text, IpAddress... addresses) {
+  private static NodeObservation sight(String node, String text, IpAddress... addresses) {
     if (text.equals("silent")) {
-      return new NodeSight(node, null, null, 9);
+      return new NodeObservation(node, null, null, 9);
     }
     int digits = text.length() - 2;
     int balancers = text.charAt(digits) - '0';
@@ -238,6 +239,6 @@ class FaultToleranceTest {
     var report =
         new NodeReport(
             node, vrrp, null, twins, List.of(), List.of(), true, new NodeReport.Kubelet(""));
-    return new NodeSight(node, report, NOW, 0);
+    return new NodeObservation(node, report, NOW, 0);
   }
 }

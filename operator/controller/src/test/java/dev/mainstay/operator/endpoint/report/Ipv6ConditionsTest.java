@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.status.Line;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Warnings;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
@@ -36,7 +36,7 @@ class Ipv6ConditionsTest {
           123  | TRUE     | 3 of 3 nodes can hold
           123  | TRUE     | keep_addr_on_down=1
           """)
-  void nodesThatLostIpv6StillCountForIpv4(String lost, Truth tolerant, String message) {
+  void nodesThatLostIpv6StillCountForIpv4(String lost, ConditionStatus tolerant, String message) {
     // Given
     var spec = Specs.of(ADDRESSES);
     List<NodeFacts> nodes = List.of(node(1), node(2), node(3));
@@ -45,10 +45,10 @@ class Ipv6ConditionsTest {
     for (int i = 1; i <= 3; i++) {
       builder.report("cp-" + i, report(i, lost.contains(String.valueOf(i))));
     }
-    Snapshot seen = builder.build();
+    EndpointFacts seen = builder.build();
 
     // When
-    Line line =
+    ConditionResult line =
         FaultTolerance.of(seen, false)
             .append(Warnings.suffix(EndpointWarnings.of(seen, seen.plan())));
 
@@ -61,12 +61,16 @@ class Ipv6ConditionsTest {
   @CsvSource({"https://[FD00:0::100]:6443", "[fd00::100]:6443", "[fd00::100]", "fd00::100"})
   void serverIsRecognisedInEverySpelling(String server) {
     // When
-    Line line =
+    ConditionResult line =
         ClusterUse.of(
-            List.of(SIX), 6443, 6443, List.of(new Snapshot.NamedServer("a/b", server)), Map.of());
+            List.of(SIX),
+            6443,
+            6443,
+            List.of(new EndpointFacts.NamedServer("a/b", server)),
+            Map.of());
 
     // Then
-    assertThat(line.truth()).isEqualTo(Truth.TRUE);
+    assertThat(line.truth()).isEqualTo(ConditionStatus.TRUE);
   }
 
   private static NodeReport report(int i, boolean lost) {

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
-import dev.mainstay.operator.endpoint.facts.Snapshot.NamedServer;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.endpoint.gate.AddressConflicts;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Truth;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +23,8 @@ class LayoutTextsTest {
   @CsvSource({"OTHER, KUBEADM", "K3S, K3S"})
   void configMapTellsOfKubeadmIfTheCertificatesDoNot(Layout found, Layout layout) {
     // When
-    Snapshot seen = cluster.layout(found).servers(new NamedServer(NamedServer.KUBEADM, "")).build();
+    EndpointFacts seen =
+        cluster.layout(found).servers(new NamedServer(NamedServer.KUBEADM, "")).build();
 
     // Then
     assertThat(seen.cluster().layout()).isEqualTo(layout);
@@ -31,9 +32,9 @@ class LayoutTextsTest {
 
   @ParameterizedTest
   @CsvSource({"K3S, TRUE", "RKE2, TRUE", "KUBEADM, UNKNOWN", "OTHER, UNKNOWN"})
-  void coldStartNeedsNoKubeletConfOnK3sAndRke2(Layout layout, Truth truth) {
+  void coldStartNeedsNoKubeletConfOnK3sAndRke2(Layout layout, ConditionStatus truth) {
     // When
-    Snapshot seen = cluster.layout(layout).node("cp-1", ip("192.0.2.11"), false).build();
+    EndpointFacts seen = cluster.layout(layout).node("cp-1", ip("192.0.2.11"), false).build();
 
     // Then
     assertThat(ColdStart.of(seen).truth()).isEqualTo(truth);
@@ -48,7 +49,7 @@ class LayoutTextsTest {
   void kubeletThatTookTheAddressIsCorrectedInTheDistributionsFile(Layout layout, String place) {
     // Given
     String address = Specs.with("").addresses().getFirst();
-    Snapshot seen =
+    EndpointFacts seen =
         cluster.layout(layout).node("cp-1", ip(address), false).served(ip(address)).build();
 
     // When

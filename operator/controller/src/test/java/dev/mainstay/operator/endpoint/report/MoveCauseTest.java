@@ -9,7 +9,7 @@ import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory.Cause;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.net.IpPrefix;
@@ -57,7 +57,7 @@ class MoveCauseTest {
         haproxies == 0 ? Map.of() : haproxies == 1 ? Map.of("a", up) : Map.of("a", up, "b", up);
     var vrrp = new NodeReport.Vrrp(VIP, "eth0", state, null, false);
     var report = EndpointSamples.report(old, twins, vrrp);
-    var view = EndpointSamples.view(new NodeSight(old, report, NOW, polls));
+    var view = EndpointSamples.view(new NodeObservation(old, report, NOW, polls));
     var move = new Transition(VIP, from, to, NOW.minusSeconds(3), 20, 1, "cp-3");
 
     // Then
@@ -72,7 +72,7 @@ class MoveCauseTest {
     var ipv4 = new NodeReport.Vrrp(VIP, "eth0", "BACKUP", null, false);
     var ipv6 = new NodeReport.Vrrp(ip("2001:db8::100"), "eth0", "FAULT", null, false);
     var report = EndpointSamples.report("cp-2", Map.of("a", up), ipv4, ipv6);
-    var view = EndpointSamples.view(new NodeSight("cp-2", report, NOW, 0));
+    var view = EndpointSamples.view(new NodeObservation("cp-2", report, NOW, 0));
     var move = new Transition(VIP, "cp-2", "cp-1", NOW.minusSeconds(3), 20, 1, "cp-3");
 
     // Then
@@ -89,7 +89,7 @@ class MoveCauseTest {
     var nic = new NodeReport.Nic("eth0", null, List.of(IpPrefix.of(own)));
     var report =
         new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(nic), List.of(), false, null);
-    var view = EndpointSamples.view(new NodeSight("cp-1", report, NOW, 0));
+    var view = EndpointSamples.view(new NodeObservation("cp-1", report, NOW, 0));
     var move = new Transition(address, "cp-1", "cp-2", NOW.minusSeconds(3), 20, 1, "cp-3");
     var plan = Plans.of(Specs.with("port: 6443"), Plans.instance(address, 51, 3, false));
 

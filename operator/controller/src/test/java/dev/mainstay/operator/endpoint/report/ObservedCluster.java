@@ -15,7 +15,7 @@ import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
@@ -36,7 +36,7 @@ import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ final class ObservedCluster {
   private static final String LB = "haproxy.cfg";
   private static final String LB_HASH = ConfigHash.of(LB);
 
-  private final Map<String, NodeSight> sights = new TreeMap<>();
+  private final Map<String, NodeObservation> sights = new TreeMap<>();
   private final List<String> holders = new ArrayList<>();
   private Instant downSince;
   private PortCheck.Result clientPort = PortCheck.Result.OPEN;
@@ -63,7 +63,7 @@ final class ObservedCluster {
   private @Nullable String trackFiles;
   private Duration doubt = Duration.ZERO;
   private boolean handshakes = true;
-  private Step step = new Step.Done();
+  private RolloutStep step = new RolloutStep.Done();
   private String wanted = "k";
   private ControlPlaneEndpointSpec spec = Specs.with("");
   private Map<String, Integer> checkCodes = Map.of();
@@ -80,7 +80,7 @@ final class ObservedCluster {
     sights.replaceAll((node, none) -> sight(node, false));
   }
 
-  private NodeSight sight(String node, boolean holds) {
+  private NodeObservation sight(String node, boolean holds) {
     int up = checkCodes.isEmpty() ? sights.size() - down.size() : 0;
     var report =
         new NodeReport(
@@ -100,7 +100,7 @@ final class ObservedCluster {
             new NodeReport.Kubelet(
                 Objects.requireNonNullElse(
                     kubeletServer, "https://192.0.2.1" + node.charAt(3) + ":6443")));
-    return new NodeSight(
+    return new NodeObservation(
         node, report.withAlsoAnswering(holds ? Map.of(VIP, others) : Map.of()), NOW, 0);
   }
 
@@ -129,19 +129,20 @@ final class ObservedCluster {
   ObservedCluster holderWith(String node, ConnectionLoad load) {
     holder(node);
     sights.put(
-        node, new NodeSight(node, sights.get(node).report().withConnectionLoad(load), NOW, 0));
+        node,
+        new NodeObservation(node, sights.get(node).report().withConnectionLoad(load), NOW, 0));
     return this;
   }
 
   ObservedCluster silent(String node) {
-    NodeSight s = sights.get(node);
-    sights.put(node, new NodeSight(node, s.report(), NOW.minusSeconds(2), 2));
+    NodeObservation s = sights.get(node);
+    sights.put(node, new NodeObservation(node, s.report(), NOW.minusSeconds(2), 2));
     return this;
   }
 
   ObservedCluster dead(String node) {
-    NodeSight s = sights.get(node);
-    sights.put(node, new NodeSight(node, s.report(), NOW.minusSeconds(60), 50));
+    NodeObservation s = sights.get(node);
+    sights.put(node, new NodeObservation(node, s.report(), NOW.minusSeconds(60), 50));
     return this;
   }
 
@@ -151,7 +152,7 @@ final class ObservedCluster {
     var fault = new Vrrp(VIP, "eth0", "FAULT", null, false);
     sights.put(
         node,
-        new NodeSight(
+        new NodeObservation(
             node,
             new NodeReport(
                 node,
@@ -172,7 +173,7 @@ final class ObservedCluster {
     var failure =
         new PartialFailure(ip("192.0.2.1" + node.charAt(3)), reporter.equals(node), evidence);
     NodeReport report = sights.get(reporter).report().withPartialFailures(List.of(failure));
-    sights.put(reporter, new NodeSight(reporter, report, NOW, 0));
+    sights.put(reporter, new NodeObservation(reporter, report, NOW, 0));
     return this;
   }
 
@@ -187,12 +188,12 @@ final class ObservedCluster {
   ObservedCluster blocked(String reporter, String node) {
     NodeReport report =
         sights.get(reporter).report().withBlockedPeers(List.of(ip("192.0.2.1" + node.charAt(3))));
-    sights.put(reporter, new NodeSight(reporter, report, NOW, 0));
+    sights.put(reporter, new NodeObservation(reporter, report, NOW, 0));
     return this;
   }
 
   ObservedCluster neverReported(String node) {
-    sights.put(node, new NodeSight(node, null, null, 5));
+    sights.put(node, new NodeObservation(node, null, null, 5));
     return this;
   }
 
@@ -244,7 +245,7 @@ final class ObservedCluster {
     return this;
   }
 
-  ObservedCluster step(Step next) {
+  ObservedCluster step(RolloutStep next) {
     step = next;
     return this;
   }

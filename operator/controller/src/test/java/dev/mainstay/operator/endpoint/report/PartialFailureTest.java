@@ -11,14 +11,14 @@ import dev.mainstay.operator.endpoint.facts.Holders;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
-import dev.mainstay.operator.endpoint.observe.HolderSight;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.HolderObservation;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.report.PartialFailure;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.status.Truth;
 import dev.mainstay.operator.web.StatusView;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +85,7 @@ class PartialFailureTest {
             new PartialFailure(ip("192.0.2.12"), false, DEAF));
     nodes.put(
         "cp-1",
-        new NodeSight("cp-1", nodes.get("cp-1").report().withPartialFailures(both), NOW, 0));
+        new NodeObservation("cp-1", nodes.get("cp-1").report().withPartialFailures(both), NOW, 0));
 
     // Then
     assertThat(PartialFailures.of(nodes.values(), NOW).evidence()).containsOnlyKeys("cp-1");
@@ -154,13 +154,13 @@ class PartialFailureTest {
     "5, cp-1, TRUE",
     "5, cp-2, TRUE"
   })
-  void brokenNodeIsNoSpareAndMayItselfGoDown(int nodes, String lost, Truth survives) {
+  void brokenNodeIsNoSpareAndMayItselfGoDown(int nodes, String lost, ConditionStatus survives) {
     EndpointView view = demoted(nodes).view(SECOND_ANSWERS);
 
     assertThat(FaultTolerance.ifLost("main", view, lost, Set.of(), NOW).survives())
         .isEqualTo(survives);
     assertThat(FaultTolerance.doesWithout("main", view, lost, Set.of(), NOW))
-        .isEqualTo(survives == Truth.TRUE);
+        .isEqualTo(survives == ConditionStatus.TRUE);
   }
 
   @ParameterizedTest
@@ -182,7 +182,7 @@ class PartialFailureTest {
     EndpointView view =
         demoted(3)
             .view(new AddressView(own, down == 0, NOW, down == 0 ? null : NOW.minusSeconds(down)));
-    HolderSight other =
+    HolderObservation other =
         demoted(3).view(new AddressView("cp-2", third.equals("answered"), NOW, null)).holders(NOW);
 
     // When
@@ -199,13 +199,15 @@ class PartialFailureTest {
 
   @Test
   void replicaOnTheBrokenNodeDoesNotContradictTheLeader() {
-    HolderSight muted = demoted(3).view(new AddressView("cp-1", true, NOW, null)).holders(NOW);
+    HolderObservation muted =
+        demoted(3).view(new AddressView("cp-1", true, NOW, null)).holders(NOW);
 
     assertThat(holders(demoted(3).view(SECOND_ANSWERS), "cp-3", Map.of("cp-1", muted)).doubt())
         .isEmpty();
   }
 
-  private static Holders holders(EndpointView view, String self, Map<String, HolderSight> peers) {
+  private static Holders holders(
+      EndpointView view, String self, Map<String, HolderObservation> peers) {
     return Holders.of(List.of(VIP), view.nodes().keySet(), view, NOW, self, peers, Map.of());
   }
 

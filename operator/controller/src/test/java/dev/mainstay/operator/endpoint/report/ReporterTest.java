@@ -14,8 +14,8 @@ import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups.Findings;
@@ -30,7 +30,7 @@ import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ComponentHealth;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Reason;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import java.time.Clock;
@@ -63,11 +63,11 @@ class ReporterTest {
         EndpointSamples.status(
             new FailoverStatus(0L, null, null, NOW.minusSeconds(3600).toString()));
     var move = new Transition(ip("192.0.2.100"), "cp-1", "cp-2", NOW.minusSeconds(5), 0, 0, "cp-3");
-    Snapshot seen = new SnapshotBuilder(Specs.with("")).status(before).moves(move).build();
+    EndpointFacts seen = new SnapshotBuilder(Specs.with("")).status(before).moves(move).build();
 
     // When
     UpdateControl<ControlPlaneEndpoint> told =
-        reporter().report(seen, memory, outcome(seen, new Step.Done()));
+        reporter().report(seen, memory, outcome(seen, new RolloutStep.Done()));
 
     // Then
     Failover last = status(told).failover().last();
@@ -79,12 +79,12 @@ class ReporterTest {
   void withdrawalIsLookedAtAgainWhenItCanBeReported() {
     // Given
     var memory = emptyMemory();
-    Snapshot both = AnnouncementTest.snapshot("MASTER MASTER");
-    Snapshot one = AnnouncementTest.snapshot("MASTER FAULT");
+    EndpointFacts both = AnnouncementTest.snapshot("MASTER MASTER");
+    EndpointFacts one = AnnouncementTest.snapshot("MASTER FAULT");
 
     // When
-    var before = reporter.report(both, memory, outcome(both, new Step.Done()));
-    var after = reporter.report(one, memory, outcome(one, new Step.Done()));
+    var before = reporter.report(both, memory, outcome(both, new RolloutStep.Done()));
+    var after = reporter.report(one, memory, outcome(one, new RolloutStep.Done()));
 
     // Then
     assertThat(before.getScheduleDelay()).contains(60_000L);
@@ -95,13 +95,14 @@ class ReporterTest {
   @Test
   void failoversCountFromEndOfFirstRollOut() {
     // Given
-    Snapshot seen = new SnapshotBuilder(Specs.with("")).build();
+    EndpointFacts seen = new SnapshotBuilder(Specs.with("")).build();
     var memory = emptyMemory();
-    var waits = new Step.Wait(EndpointReason.ROLLING, "");
+    var waits = new RolloutStep.Wait(EndpointReason.ROLLING, "");
 
     // Then
     assertThat(status(reporter.report(seen, memory, outcome(seen, waits))).failover()).isNull();
-    assertThat(status(reporter.report(seen, memory, outcome(seen, new Step.Done()))).failover())
+    assertThat(
+            status(reporter.report(seen, memory, outcome(seen, new RolloutStep.Done()))).failover())
         .extracting(FailoverStatus::since)
         .isEqualTo(NOW.toString());
   }
@@ -222,7 +223,7 @@ class ReporterTest {
         new CertificateDate(
             CertificateDate.Kind.API_SERVER, "cp-1", NOW.minus(Duration.ofDays(365)), NOW);
     var dates = new CertificateDates(List.of(date), List.of());
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(Specs.with(""))
             .node("cp-1", ip("192.0.2.11"), false)
             .status(before)
@@ -238,7 +239,7 @@ class ReporterTest {
                     ComponentHealth.NONE,
                     Optional.empty()))
             .build();
-    return status(reporter.report(seen, memory, outcome(seen, new Step.Done())));
+    return status(reporter.report(seen, memory, outcome(seen, new RolloutStep.Done())));
   }
 
   /** The status that {@link #report} would write again, with this time. */
@@ -248,11 +249,11 @@ class ReporterTest {
   }
 
   private UpdateControl<ControlPlaneEndpoint> report(ControlPlaneEndpointStatus before) {
-    Snapshot seen = snapshot(before);
-    return reporter.report(seen, emptyMemory(), outcome(seen, new Step.Done()));
+    EndpointFacts seen = snapshot(before);
+    return reporter.report(seen, emptyMemory(), outcome(seen, new RolloutStep.Done()));
   }
 
-  private static Snapshot snapshot(ControlPlaneEndpointStatus before) {
+  private static EndpointFacts snapshot(ControlPlaneEndpointStatus before) {
     return new SnapshotBuilder(Specs.with("")).status(before).build();
   }
 
@@ -260,7 +261,7 @@ class ReporterTest {
     return told.getResource().orElseThrow().getStatus();
   }
 
-  private static Outcome outcome(Snapshot seen, Step step) {
+  private static Outcome outcome(EndpointFacts seen, RolloutStep step) {
     var plan = Plans.of(seen.spec());
     return new Outcome(plan, new Rendering("", ServerList.NONE, Map.of()), step, null);
   }

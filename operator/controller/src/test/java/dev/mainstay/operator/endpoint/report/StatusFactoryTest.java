@@ -11,7 +11,7 @@ import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.testing.Golden;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.io.IOException;
 import java.util.List;
@@ -291,7 +291,7 @@ class StatusFactoryTest {
     ControlPlaneEndpointStatus status =
         new ObservedCluster(3)
             .holder("cp-1")
-            .step(new Step.Stop(EndpointReason.PORT_IN_USE, "port 8443 is in use"))
+            .step(new RolloutStep.Stop(EndpointReason.PORT_IN_USE_ON_NODE, "port 8443 is in use"))
             .status();
 
     // Then
@@ -383,12 +383,12 @@ class StatusFactoryTest {
   @Test
   void pausedStepWaitsAndIsNamed() {
     // When
-    Step held = new Step.ReplacePod(Component.LB_A, "cp-2", "pod-x").paused();
+    RolloutStep held = new RolloutStep.ReplacePod(Component.LB_A, "cp-2", "pod-x").paused();
 
     // Then
     assertThat(held)
         .isInstanceOfSatisfying(
-            Step.Wait.class,
+            RolloutStep.Wait.class,
             wait -> {
               assertThat(wait.reason()).isEqualTo(EndpointReason.PAUSED_BY_USER);
               assertThat(wait.message()).contains("Replacing pod lb-a of node cp-2.");
@@ -408,9 +408,10 @@ class StatusFactoryTest {
     clusters.put(
         "refused",
         new ObservedCluster(3)
-            .step(new Step.Stop(EndpointReason.ADDRESS_IN_USE, "the address is in use")));
+            .step(new RolloutStep.Stop(EndpointReason.ADDRESS_IN_USE, "the address is in use")));
     clusters.put(
-        "rolling", new ObservedCluster(3).holder("cp-1").step(new Step.Apply(Component.LB_A)));
+        "rolling",
+        new ObservedCluster(3).holder("cp-1").step(new RolloutStep.Apply(Component.LB_A)));
 
     // Then
     for (Map.Entry<String, ObservedCluster> cluster : clusters.entrySet()) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import java.time.Instant;
 import java.util.List;
@@ -80,10 +80,10 @@ class WokenClientsTest {
         (long) moves.length, moves.length == 0 ? null : moves[0], List.of(moves), null);
   }
 
-  private static Map<String, NodeSight> nodes(Integer woken) {
+  private static Map<String, NodeObservation> nodes(Integer woken) {
     NodeReport report =
         new NodeReport("cp-2", null, null, null, null, null, true, null)
             .withWoken(woken == null ? Map.of() : Map.of(VIP, woken));
-    return Map.of("cp-2", new NodeSight("cp-2", report, NOW, 0));
+    return Map.of("cp-2", new NodeObservation("cp-2", report, NOW, 0));
   }
 }

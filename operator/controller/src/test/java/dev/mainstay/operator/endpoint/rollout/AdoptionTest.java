@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.Messages;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +24,7 @@ class AdoptionTest {
     cluster.owners = List.of(owners.split(" ", -1));
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(written(steps)).isEqualTo(order);
@@ -93,11 +93,12 @@ class AdoptionTest {
     cluster.managed = "kube-vip has it";
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(written(steps)).isEqualTo("a b c");
-    assertThat(steps).endsWith(new Wait(EndpointReason.ADDRESS_MANAGED, "kube-vip has it"));
+    assertThat(steps)
+        .endsWith(new Wait(EndpointReason.ADDRESS_MANAGED_BY_KUBE_VIP, "kube-vip has it"));
   }
 
   @Test
@@ -112,7 +113,7 @@ class AdoptionTest {
         .contains("node a does not start VRRP", "Remove the address from that machine");
   }
 
-  private static String written(List<Step> steps) {
+  private static String written(List<RolloutStep> steps) {
     return String.join(
         " ",
         steps.stream()

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.protocol.report.PartialFailure;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -68,10 +68,10 @@ class BrokenNodeRolloutTest {
     cluster.version = version;
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
-    assertThat(steps).last().isEqualTo(new Step.Done());
+    assertThat(steps).last().isEqualTo(new RolloutStep.Done());
     assertThat(cluster.nodes.written.get("2")).isNotEqualTo(before);
     assertThat(cluster.nodes.elected).doesNotContainValue("2");
   }

@@ -7,12 +7,12 @@ import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.Drain;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -152,12 +152,12 @@ class DrainProgressTest {
               .withDrained(Set.of("1"), withdrawn && node.equals("1"));
       builder.node(node, ip("10.0.0." + node), false).written(node, "").report(node, report);
     }
-    Snapshot seen = builder.build();
+    EndpointFacts seen = builder.build();
 
     // When
     progress =
         DrainProgress.of(
-            seen, new Outcome(seen.plan(), Rendering.NONE, new Step.Done(), null), "1");
+            seen, new Outcome(seen.plan(), Rendering.NONE, new RolloutStep.Done(), null), "1");
 
     // Then
     assertThat(progress.hasLeft()).isEqualTo(withdrawn);

@@ -14,17 +14,17 @@ import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.Remove;
-import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
-import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
-import dev.mainstay.operator.vrrp.rollout.Step.RestoreConfigs;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Remove;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.ReplacePod;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RestoreConfigs;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Stop;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -208,9 +208,9 @@ final class FakeCluster {
   }
 
   /** The next step. Combines roll-out and switchovers as the reconciler does. */
-  Step next() {
+  RolloutStep next() {
     RolloutState state = state();
-    Step step = Rollout.next(state);
+    RolloutStep step = Rollout.next(state);
     var decision =
         Switchovers.decide(
             new Switchovers.Input(
@@ -242,7 +242,7 @@ final class FakeCluster {
         Set.of());
   }
 
-  void play(Step step) {
+  void play(RolloutStep step) {
     now = now.plusSeconds(1);
     switch (step) {
       case Apply a -> {
@@ -266,7 +266,7 @@ final class FakeCluster {
         }
       }
       case Remove r -> throw new AssertionError("everything is wanted");
-      case Step.Other o -> throw new AssertionError("only keepalived runs");
+      case RolloutStep.Other o -> throw new AssertionError("only keepalived runs");
       case HandOver h -> assertThat(status.run().endedAt()).isNull();
       case Wait w -> {}
       case Stop s -> {}
@@ -358,11 +358,11 @@ final class FakeCluster {
    * Carries out steps until nothing is left to do, and fails if that takes too long. Returns the
    * steps, without those that only record a switchover.
    */
-  List<Step> run() {
-    List<Step> steps = new ArrayList<>();
+  List<RolloutStep> run() {
+    List<RolloutStep> steps = new ArrayList<>();
     int waited = 0;
     for (int i = 0; i < 400 && waited < 100; i++) {
-      Step step = next();
+      RolloutStep step = next();
       if (recording) {
         play(step);
         continue;

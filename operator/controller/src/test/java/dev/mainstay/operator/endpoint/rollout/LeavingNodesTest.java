@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -31,7 +31,7 @@ class LeavingNodesTest {
   })
   void podsStayUntilTheAgentHasLeftOrTheTimeIsOver(String agent, int seconds, boolean stay) {
     // Given
-    Snapshot seen =
+    EndpointFacts seen =
         new SnapshotBuilder(Specs.with(""))
             .node("cp-1", ip("192.0.2.11"), false)
             .otherNode("cp-2", "192.0.2.12")

@@ -6,13 +6,13 @@ import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.Remove;
-import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Remove;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.ReplacePod;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +87,7 @@ class MoreComponentsTest {
     // Then
     assertThat(Rollout.next(state())).isEqualTo(new ReplacePod(SECOND, "c", "vip-1-eth1-c"));
     cluster.old.put(SECOND, Set.of("b"));
-    assertThat(Rollout.next(state())).isEqualTo(new HandOver("a", Step.Cause.ROLL_OUT));
+    assertThat(Rollout.next(state())).isEqualTo(new HandOver("a", RolloutStep.Cause.ROLL_OUT));
   }
 
   /** The roll-out of the load balancers would wait for a holder for ever. */

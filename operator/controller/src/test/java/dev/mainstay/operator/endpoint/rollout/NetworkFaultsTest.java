@@ -10,7 +10,7 @@ import dev.mainstay.operator.endpoint.rollout.NetworkedNodes.Cable;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.testing.Seeded;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -100,13 +100,13 @@ class NetworkFaultsTest {
     cluster.provider = KUBE_VIP;
 
     // Then
-    List<Step> steps = cluster.run();
-    assertThat(steps.subList(0, steps.indexOf(new Step.Apply(kubeVip(0)))))
+    List<RolloutStep> steps = cluster.run();
+    assertThat(steps.subList(0, steps.indexOf(new RolloutStep.Apply(kubeVip(0)))))
         .as("steps before the first kube-vip")
         .last()
         .matches(
             step ->
-                step instanceof Step.WriteConfig w
+                step instanceof RolloutStep.WriteConfig w
                     && NodeConfig.read(w.text()).keeps(ip(address(1))));
   }
 
@@ -121,7 +121,7 @@ class NetworkFaultsTest {
     List.of(pulled.split(" ", -1)).forEach(node -> cluster.nodes.pulled.add(new Cable(node, 1)));
 
     // Then
-    assertThat(cluster.run()).last().isEqualTo(new Step.Done());
+    assertThat(cluster.run()).last().isEqualTo(new RolloutStep.Done());
     assertThat(cluster.nodes.elected).containsEntry(0, "1").containsEntry(1, holder);
   }
 
@@ -137,7 +137,8 @@ class NetworkFaultsTest {
 
     // Then
     assertThat(cluster.run())
-        .containsExactly(new Step.ReplacePod(kubeVip(1), "1", "vip-1-eth1-1-v1"), new Step.Done());
+        .containsExactly(
+            new RolloutStep.ReplacePod(kubeVip(1), "1", "vip-1-eth1-1-v1"), new RolloutStep.Done());
   }
 
   @ParameterizedTest(name = "{0} nodes")
@@ -150,7 +151,7 @@ class NetworkFaultsTest {
     cluster.nodes.names.forEach(node -> cluster.nodes.renewed.add(new Cable(node, 1)));
 
     // Then
-    assertThat(cluster.run()).last().isEqualTo(new Step.Done());
+    assertThat(cluster.run()).last().isEqualTo(new RolloutStep.Done());
     assertThat(cluster.nodes.names).filteredOn(node -> cluster.nodes.has(node, 1)).hasSize(1);
   }
 
@@ -160,7 +161,7 @@ class NetworkFaultsTest {
 
   private static void assertRollsOut(NetworkedCluster cluster) {
     NetworkedNodes nodes = cluster.nodes;
-    assertThat(cluster.run()).last().isEqualTo(new Step.Done());
+    assertThat(cluster.run()).last().isEqualTo(new RolloutStep.Done());
     nodes.pods.forEach(
         (component, templates) ->
             assertThat(component.further() ? nodes.online(component.network()) : nodes.names)

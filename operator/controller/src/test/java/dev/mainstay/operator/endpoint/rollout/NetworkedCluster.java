@@ -11,7 +11,7 @@ import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.keepalived.KeepalivedProvider;
 import dev.mainstay.operator.endpoint.kubevip.KubeVipProvider;
@@ -26,7 +26,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -71,7 +71,7 @@ final class NetworkedCluster {
   UnaryOperator<NodeReport> agents = report -> report;
 
   /** Gets each reconcile before its step is carried out. */
-  BiConsumer<Snapshot, Outcome> listener = (seen, outcome) -> {};
+  BiConsumer<EndpointFacts, Outcome> listener = (seen, outcome) -> {};
 
   private final Map<Component, String> templates = new TreeMap<>();
   private Allocation allocation = new Allocation(0, Map.of());
@@ -84,14 +84,14 @@ final class NetworkedCluster {
     this.provider = provider;
     this.nodes = new NetworkedNodes(nodes, networks);
     IntStream.range(0, networks).forEach(wanted::add);
-    assertThat(run()).last().isEqualTo(new Step.Done());
+    assertThat(run()).last().isEqualTo(new RolloutStep.Done());
   }
 
   /** Reconciles until nothing changes any more. Returns the steps that did, and the last one. */
-  List<Step> run() {
-    List<Step> steps = new ArrayList<>();
+  List<RolloutStep> run() {
+    List<RolloutStep> steps = new ArrayList<>();
     for (int quiet = 0; steps.size() < 200; ) {
-      Step step = reconcile();
+      RolloutStep step = reconcile();
       quiet = step.isPassive() ? quiet + 1 : 0;
       if (quiet == 0 || quiet == QUIET_STEPS) {
         steps.add(step);
@@ -108,10 +108,10 @@ final class NetworkedCluster {
     status = null;
   }
 
-  private Step reconcile() {
+  private RolloutStep reconcile() {
     nanos += Duration.ofSeconds(2).toNanos();
     nodes.elect();
-    Snapshot seen = snapshot();
+    EndpointFacts seen = snapshot();
     EndpointPlan plan = seen.plan();
     allocation = plan.allocation();
     Provider program =
@@ -136,20 +136,20 @@ final class NetworkedCluster {
     return outcome.step();
   }
 
-  private void play(Step step) {
+  private void play(RolloutStep step) {
     switch (step) {
-      case Step.Apply a -> {
+      case RolloutStep.Apply a -> {
         if (templates.put(a.component(), version) == null) {
           nodes.names.forEach(node -> nodes.start(a.component(), node, version));
         }
       }
-      case Step.Remove r -> remove(r.component());
+      case RolloutStep.Remove r -> remove(r.component());
       case EndPredecessor e -> e.components().forEach(this::remove);
-      case Step.ReplacePod r -> {
+      case RolloutStep.ReplacePod r -> {
         wanted.forEach(network -> assertThat(interrupts(r, network)).as("%s", r).isFalse());
         nodes.start(r.component(), r.node(), templates.get(r.component()));
       }
-      case Step.WriteConfig w -> {
+      case RolloutStep.WriteConfig w -> {
         nodes.written.put(w.node(), w.text());
         if (SwitchoverText.takes(w.text()) && NodeConfig.read(w.text()).runsVrrp()) {
           wanted.stream()
@@ -158,11 +158,11 @@ final class NetworkedCluster {
         }
       }
       case PassLeases p -> p.pods().forEach((lease, pods) -> pass(lease, pods.keySet(), p));
-      default -> assertThat(step.isPassive() || step instanceof Step.HandOver).isTrue();
+      default -> assertThat(step.isPassive() || step instanceof RolloutStep.HandOver).isTrue();
     }
   }
 
-  private boolean interrupts(Step.ReplacePod step, int network) {
+  private boolean interrupts(RolloutStep.ReplacePod step, int network) {
     Component mover =
         nodes.runsKeepalived(step.node(), network)
             ? Component.VIP
@@ -193,7 +193,7 @@ final class NetworkedCluster {
     nodes.pods.remove(component);
   }
 
-  private Snapshot snapshot() {
+  private EndpointFacts snapshot() {
     List<String> addresses = wanted.stream().map(n -> "{address: " + address(n) + "}").toList();
     ControlPlaneEndpointSpec spec =
         Specs.of("provider: %s, virtualIPs: %s".formatted(provider, addresses) + fields);

@@ -9,11 +9,11 @@ import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.dataplane.Rendering;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.NodeSight;
+import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -32,7 +32,7 @@ class OutcomeTest {
       @Nullable Integer down, int failures, int seconds) {
     // Given
     Instant since = down == null ? null : NOW.minusSeconds(down);
-    Snapshot seen =
+    EndpointFacts seen =
         holders(1, failures).answer(VIP, new AddressView("cp-1", down == null, NOW, since)).build();
 
     // Then
@@ -42,7 +42,7 @@ class OutcomeTest {
   @Test
   void firstSightOfTwoHoldersIsFollowedByNextLookSoon() {
     // Given
-    Snapshot seen = holders(2, 0).build();
+    EndpointFacts seen = holders(2, 0).build();
 
     // Then
     assertThat(pause(seen)).hasSeconds(1);
@@ -51,7 +51,7 @@ class OutcomeTest {
   @Test
   void lateProbeIsFollowedByNextLookSoon() {
     // Given
-    Snapshot seen =
+    EndpointFacts seen =
         holders(1, 0).answer(VIP, new AddressView("cp-1", true, NOW.minusSeconds(3), null)).build();
 
     // Then
@@ -65,13 +65,13 @@ class OutcomeTest {
     for (int i = 1; i <= count; i++) {
       var report = EndpointSamples.speakingVrrp("cp-" + i, Map.of(), vrrp);
       builder.node(report.node(), ip("192.0.2." + i), false);
-      builder.sight(new NodeSight(report.node(), report, NOW, failures));
+      builder.sight(new NodeObservation(report.node(), report, NOW, failures));
     }
     return builder;
   }
 
-  private static Duration pause(Snapshot seen) {
+  private static Duration pause(EndpointFacts seen) {
     var plan = Plans.of(seen.spec());
-    return new Outcome(plan, Rendering.NONE, new Step.Done(), null).pause(seen);
+    return new Outcome(plan, Rendering.NONE, new RolloutStep.Done(), null).pause(seen);
   }
 }

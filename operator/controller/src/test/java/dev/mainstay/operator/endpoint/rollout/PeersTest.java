@@ -8,14 +8,14 @@ import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.testing.Seeded;
 import dev.mainstay.operator.vrrp.plan.Component;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
-import dev.mainstay.operator.vrrp.rollout.Step.RestoreConfigs;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RestoreConfigs;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -36,7 +36,7 @@ class PeersTest {
     cluster.written.clear();
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).hasSize(2).endsWith(new Done());
@@ -52,11 +52,11 @@ class PeersTest {
     cluster.want("v2");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     int removed = steps.indexOf(new RemoveConfig("a"));
-    Step taking =
+    RolloutStep taking =
         steps.stream()
             .filter(s -> s instanceof WriteConfig w && SwitchoverText.takes(w.text()))
             .findFirst()
@@ -80,7 +80,7 @@ class PeersTest {
     cluster.refused.put("b", refused);
 
     // When
-    Step step = cluster.next();
+    RolloutStep step = cluster.next();
 
     // Then
     assertThat(Messages.ofStop(step, EndpointReason.CONFIGURATION_REFUSED))
@@ -130,7 +130,8 @@ class PeersTest {
 
     // Then
     assertThat(cluster.run())
-        .startsWith(new Apply(Component.VIP), new Step.ReplacePod(Component.VIP, "c", "vip-c"));
+        .startsWith(
+            new Apply(Component.VIP), new RolloutStep.ReplacePod(Component.VIP, "c", "vip-c"));
   }
 
   @Test
@@ -140,7 +141,7 @@ class PeersTest {
     cluster.refused.put("c", "no VRRP (IP protocol 112) arrives from a, which has 192.0.2.100");
 
     // When
-    Step step = cluster.next();
+    RolloutStep step = cluster.next();
 
     // Then
     assertThat(Messages.ofStop(step))
@@ -157,7 +158,7 @@ class PeersTest {
     cluster.stuck.add("c");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps.getFirst()).isEqualTo(new RemoveConfig("c"));
@@ -181,10 +182,10 @@ class PeersTest {
     cluster.addresses.put(node, "192.0.2.99");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
-    List<Step> removed = steps.subList(steps.indexOf(new RemoveConfig(node)), steps.size());
+    List<RolloutStep> removed = steps.subList(steps.indexOf(new RemoveConfig(node)), steps.size());
     assertThat(removed.subList(1, 3))
         .allMatch(s -> s instanceof WriteConfig w && !w.node().equals(node));
     assertThat(removed.subList(3, removed.size()))
@@ -200,7 +201,7 @@ class PeersTest {
     cluster.interfaces.put(node, "br0");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).contains(new RemoveConfig(node)).endsWith(new Done());
@@ -235,7 +236,7 @@ class PeersTest {
     add(cluster, "d");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(Messages.ofWait(steps.getLast())).contains("Node d joins when node b is back");
@@ -266,7 +267,7 @@ class PeersTest {
         add(cluster, node);
       }
       cluster.want("v" + random.nextInt(3));
-      List<Step> steps = cluster.run();
+      List<RolloutStep> steps = cluster.run();
       assertThat(steps.getLast()).as("round %d: %s", round, steps).isEqualTo(new Done());
       assertThat(new HashSet<>(cluster.written.keySet())).isEqualTo(cluster.candidates);
     }
@@ -292,7 +293,7 @@ class PeersTest {
     cluster.addresses.put(moved, "198.51.100.9");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).noneMatch(RemoveConfig.class::isInstance);

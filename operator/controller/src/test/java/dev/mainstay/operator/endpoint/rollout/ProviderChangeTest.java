@@ -10,10 +10,10 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -92,7 +92,7 @@ class ProviderChangeTest {
     cluster.holders = Set.of();
 
     // Then
-    assertThat(next()).isEqualTo(new Step.ReplacePod(Component.VIP, "a", "vip-a"));
+    assertThat(next()).isEqualTo(new RolloutStep.ReplacePod(Component.VIP, "a", "vip-a"));
   }
 
   @Test
@@ -127,12 +127,12 @@ class ProviderChangeTest {
     var refused = new Verdict.Reject(EndpointReason.POD_REFUSED, "a quota");
 
     // When
-    Step step =
+    RolloutStep step =
         Admission.checked(state(), next(), c -> c.equals(KUBE_VIP) ? refused : new Verdict.Allow());
 
     // Then
     assertThat(next()).isInstanceOf(WriteConfig.class);
-    assertThat(step).isInstanceOf(Step.Stop.class);
+    assertThat(step).isInstanceOf(RolloutStep.Stop.class);
   }
 
   private void write(String... texts) {
@@ -141,7 +141,7 @@ class ProviderChangeTest {
     }
   }
 
-  private Step next() {
+  private RolloutStep next() {
     return Rollout.next(state());
   }
 

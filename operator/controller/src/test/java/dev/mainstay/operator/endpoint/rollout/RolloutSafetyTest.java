@@ -7,12 +7,12 @@ import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
-import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.ReplacePod;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class RolloutSafetyTest {
     var random = new Random(info.getCurrentRepetition());
     for (int i = 0; i < STATES; i++) {
       RolloutState state = state(random);
-      Step step = Rollout.next(state);
+      RolloutStep step = Rollout.next(state);
       String what =
           "seed %d, state %d: %s in %s".formatted(info.getCurrentRepetition(), i, step, state);
       switch (step) {

@@ -10,12 +10,12 @@ import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Apply;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.ReplacePod;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Apply;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.ReplacePod;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class RolloutTest {
     cluster = new FakeCluster("a", "b", "c");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps)
@@ -50,7 +50,7 @@ class RolloutTest {
     cluster.want("v2");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps.subList(0, 11))
@@ -109,7 +109,7 @@ class RolloutTest {
     cluster.want("v2");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(cluster.holder).isEqualTo("a");
@@ -127,7 +127,7 @@ class RolloutTest {
     cluster.silent.addAll(List.of("a", "b"));
 
     // When
-    List<Step> both = cluster.run();
+    List<RolloutStep> both = cluster.run();
 
     // Then
     assertThat(both).noneMatch(ReplacePod.class::isInstance);
@@ -172,7 +172,7 @@ class RolloutTest {
     cluster.want("v2");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).contains(new ReplacePod(Component.VIP, "a", "vip-a")).endsWith(new Done());
@@ -185,7 +185,7 @@ class RolloutTest {
     cluster.want("v2");
 
     // When
-    List<Step> bad = cluster.run();
+    List<RolloutStep> bad = cluster.run();
 
     // Then
     assertThat(bad)
@@ -202,7 +202,7 @@ class RolloutTest {
     // When the template is corrected
     cluster.overdue.clear();
     cluster.want("v3");
-    List<Step> good = cluster.run();
+    List<RolloutStep> good = cluster.run();
 
     // Then
     assertThat(good)
@@ -250,7 +250,7 @@ class RolloutTest {
     cluster.refusals.put(Component.VIP, "it is forbidden: violates PodSecurity. Label it.");
 
     // When
-    Step step = Rollout.next(onlyVip(cluster));
+    RolloutStep step = Rollout.next(onlyVip(cluster));
 
     // Then
     assertThat(Messages.ofStop(step, EndpointReason.POD_REFUSED))
@@ -269,7 +269,7 @@ class RolloutTest {
     cluster.want("v2");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps)
@@ -296,7 +296,7 @@ class RolloutTest {
     cluster.damaged.add(Component.LB_B);
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).containsExactly(new Apply(Component.LB_B), new Done());
@@ -311,7 +311,7 @@ class RolloutTest {
     cluster.damaged.add(Component.LB_B);
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).doesNotContain(new Apply(Component.LB_B));

@@ -10,7 +10,7 @@ import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -61,12 +61,12 @@ class ServerListUpdateTest {
             list(stored), list(wanted), Map.of("a", EndpointSamples.report("", Map.of("a", twin))));
 
     // When
-    Optional<Step> step = update.write();
+    Optional<RolloutStep> step = update.write();
 
     // Then
     assertThat(step.map(write -> ((WriteServers) write).list()))
         .isEqualTo(Optional.of(list(written)).filter(_ -> !written.isEmpty()));
-    assertThat(update.waiting().map(wait -> ((Step.Wait) wait).reason().text()).orElse(""))
+    assertThat(update.waiting().map(wait -> ((RolloutStep.Wait) wait).reason().text()).orElse(""))
         .isEqualTo(waits);
   }
 

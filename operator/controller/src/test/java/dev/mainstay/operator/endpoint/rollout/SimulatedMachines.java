@@ -19,7 +19,7 @@ import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
-import dev.mainstay.operator.vrrp.rollout.Step;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import dev.mainstay.operator.vrrp.rollout.VacantAddresses;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,7 +43,7 @@ final class SimulatedMachines {
 
   final Map<String, Host> machines = new TreeMap<>();
   final Map<String, String> written = new TreeMap<>();
-  final List<Step> steps = new ArrayList<>();
+  final List<RolloutStep> steps = new ArrayList<>();
   String wantedTemplate = "v1";
 
   private final Map<Component, String> templates = new TreeMap<>();
@@ -146,7 +146,7 @@ final class SimulatedMachines {
   private void reconcile() {
     EndpointPlan plan = plan();
     RolloutState state = state(plan);
-    Step step =
+    RolloutStep step =
         VacantAddresses.taken(state, VacantAddresses.in(reports()))
             .orElseGet(() -> Rollout.next(state));
     boolean leaverNotReady = machines.values().stream().anyMatch(one -> !one.selected && !one.up());
@@ -157,12 +157,12 @@ final class SimulatedMachines {
     allocation = step.isPassive() ? allocation : plan.allocation();
     switch (step) {
       case VacantAddresses.Take take -> written.putAll(take.texts());
-      case Step.RestoreConfigs all -> written.putAll(all.texts());
-      case Step.WriteConfig one -> written.put(one.node(), one.text());
-      case Step.RemoveConfig one -> written.remove(one.node());
-      case Step.Apply apply -> templates.put(apply.component(), wantedTemplate);
-      case Step.ReplacePod pod -> machines.get(pod.node()).pods.remove(pod.component());
-      case Step.HandOver from -> handOver(machines.get(from.node()), state);
+      case RolloutStep.RestoreConfigs all -> written.putAll(all.texts());
+      case RolloutStep.WriteConfig one -> written.put(one.node(), one.text());
+      case RolloutStep.RemoveConfig one -> written.remove(one.node());
+      case RolloutStep.Apply apply -> templates.put(apply.component(), wantedTemplate);
+      case RolloutStep.ReplacePod pod -> machines.get(pod.node()).pods.remove(pod.component());
+      case RolloutStep.HandOver from -> handOver(machines.get(from.node()), state);
       default -> assertThat(step.isPassive()).as("%s", step).isTrue();
     }
   }

@@ -16,13 +16,13 @@ import dev.mainstay.operator.endpoint.rollout.Switchovers.Input;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.Cause;
-import dev.mainstay.operator.vrrp.rollout.Step.Done;
-import dev.mainstay.operator.vrrp.rollout.Step.HandOver;
-import dev.mainstay.operator.vrrp.rollout.Step.Stop;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Cause;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Done;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.HandOver;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Stop;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,7 @@ class SwitchoversTest {
     cluster.asked = "c";
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     List<IpAddress> addresses = List.of(FakeCluster.VIP);
@@ -117,7 +117,7 @@ class SwitchoversTest {
     cluster.cordoned.add("b");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(cluster.holder).isEqualTo("c");
@@ -165,7 +165,7 @@ class SwitchoversTest {
     cluster.want("v2");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps).endsWith(new Done());
@@ -207,7 +207,7 @@ class SwitchoversTest {
     cluster.cordoned.add("a");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps.getLast())
@@ -266,7 +266,7 @@ class SwitchoversTest {
     cluster.cordoned.add("a");
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(
@@ -290,7 +290,7 @@ class SwitchoversTest {
     cluster.cordoned.add("a");
 
     // When
-    List<Step> steps = new ArrayList<>();
+    List<RolloutStep> steps = new ArrayList<>();
     for (int i = 0; i < 12; i++) {
       steps.add(cluster.next());
       cluster.play(steps.getLast());
@@ -340,7 +340,7 @@ class SwitchoversTest {
             .map(node -> new Switchovers.Candidate(node, true, false, "", true, false, Set.of()))
             .toList();
     var holders = Map.of(ip("192.0.2.100"), Optional.of("a"), ip("192.0.2.101"), Optional.of("b"));
-    var handOver = Optional.of(new HandOver("a", Step.Cause.ROLL_OUT));
+    var handOver = Optional.of(new HandOver("a", RolloutStep.Cause.ROLL_OUT));
     var input =
         new Input(
             "main", Instant.EPOCH, Optional.empty(), null, handOver, holders, nodes, Drain.NONE);

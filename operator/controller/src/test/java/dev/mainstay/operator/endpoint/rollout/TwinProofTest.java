@@ -28,6 +28,6 @@ class TwinProofTest {
       int backendsUp, @Nullable Boolean passes, @Nullable String doubt) {
     var twin = new LoadBalancer(true, backendsUp, "h", passes, Map.of(), List.of());
 
-    assertThat(Fitness.silent(twin).orElse(null)).isEqualTo(doubt);
+    assertThat(RolloutReadiness.silent(twin).orElse(null)).isEqualTo(doubt);
   }
 }

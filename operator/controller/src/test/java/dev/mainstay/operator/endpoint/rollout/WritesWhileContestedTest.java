@@ -4,10 +4,10 @@ import static dev.mainstay.operator.endpoint.rollout.RolloutTest.formed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.status.EndpointReason;
-import dev.mainstay.operator.vrrp.rollout.Step;
-import dev.mainstay.operator.vrrp.rollout.Step.RemoveConfig;
-import dev.mainstay.operator.vrrp.rollout.Step.Wait;
-import dev.mainstay.operator.vrrp.rollout.Step.WriteConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.RemoveConfig;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.Wait;
+import dev.mainstay.operator.vrrp.rollout.RolloutStep.WriteConfig;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class WritesWhileContestedTest {
     cluster.running.remove("c");
 
     // When
-    Step step = cluster.next();
+    RolloutStep step = cluster.next();
 
     // Then
     assertThat(step)
@@ -44,7 +44,7 @@ class WritesWhileContestedTest {
     cluster.unselected.add("b");
 
     // When
-    Step step = cluster.next();
+    RolloutStep step = cluster.next();
 
     // Then
     assertThat(step).isEqualTo(new RemoveConfig("b"));
@@ -75,7 +75,7 @@ class WritesWhileContestedTest {
     cluster.want("v2"); // the roll-out waits, because it would replace healthy pods
 
     // When
-    List<Step> steps = cluster.run();
+    List<RolloutStep> steps = cluster.run();
 
     // Then
     assertThat(steps.contains(new WriteConfig("c", wanted)))

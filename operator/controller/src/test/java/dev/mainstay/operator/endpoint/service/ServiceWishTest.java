@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
-import dev.mainstay.operator.endpoint.facts.Snapshot;
+import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ServiceWishTest {
-  private final Snapshot seen =
+  private final EndpointFacts seen =
       new SnapshotBuilder(
               Specs.of(
                   "virtualIPs: [{address: 192.0.2.101}, {address: 192.0.2.100}], port: 8443,"
@@ -102,7 +102,7 @@ class ServiceWishTest {
     var node =
         new NodeFacts(
             "cp-1", List.of(ip("192.0.2.11"), ip("2001:db8::11")), false, Optional.empty());
-    Snapshot both =
+    EndpointFacts both =
         new SnapshotBuilder(Specs.of("virtualIPs: [" + entries + "]")).nodes(List.of(node)).build();
 
     // When

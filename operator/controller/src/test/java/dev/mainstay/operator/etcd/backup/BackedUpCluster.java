@@ -14,7 +14,7 @@ import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.repair.RepairedCluster;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -92,7 +92,7 @@ final class BackedUpCluster implements EventRecorder {
           new EtcdTopologyReconciler(
               prober,
               backups,
-              (_, _) -> Step.only(guard),
+              (_, _) -> FeaturePlan.only(guard),
               RepairedCluster.withoutRounds(),
               new RecoveryFileProblems(_ -> Optional.empty(), Runnable::run, prober.time::nanos),
               this,

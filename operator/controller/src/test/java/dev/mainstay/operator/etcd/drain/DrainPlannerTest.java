@@ -8,8 +8,8 @@ import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
-import dev.mainstay.operator.status.Truth;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
@@ -176,7 +176,7 @@ class DrainPlannerTest {
             3,
             c ->
                 c.member("cp-1", Fate.DOWN).prober.addresses =
-                    _ -> new AddressSurvival.Outlook(Truth.FALSE, "no other holder"),
+                    _ -> new AddressSurvival.Outlook(ConditionStatus.FALSE, "no other holder"),
             "no other holder"));
   }
 

@@ -16,7 +16,7 @@ import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
@@ -71,7 +71,7 @@ class EtcdProberTest {
     assertThat(view.state()).isEqualTo(State.Healthy);
     assertThat(view.faultToleranceNow()).hasValue(1);
     assertThat(view.findings())
-        .extracting(Finding::title, Finding::role, Finding::health)
+        .extracting(MemberResult::title, MemberResult::role, MemberResult::health)
         .containsExactly(
             tuple("cp-1", Role.Leader, Health.Participating),
             tuple("cp-2", Role.Follower, Health.Participating),
@@ -144,7 +144,7 @@ class EtcdProberTest {
     // Then
     assertThat(etcd.calls).hasValue(2 * 3 * 3);
     assertThat(view.troubles().alarms()).containsExactly(new Alarm(Alarm.Kind.NOSPACE, 3));
-    assertThat(view.findings()).allMatch(Finding::good);
+    assertThat(view.findings()).allMatch(MemberResult::good);
   }
 
   @Test
@@ -161,7 +161,7 @@ class EtcdProberTest {
       // Then
       assertThat(view.findings())
           .as("seed %d", seed)
-          .extracting(Finding::title)
+          .extracting(MemberResult::title)
           .containsExactly("cp-1", "cp-2", "cp-3", "cp-4", "cp-5");
       assertThat(health(view, 3)).isEqualTo(Health.Unreachable);
       assertThat(view.faultToleranceNow()).hasValue(1);
@@ -364,7 +364,7 @@ class EtcdProberTest {
   private static Health health(TopologyView view, long id) {
     return view.findings().stream()
         .filter(f -> f.member().id() == id)
-        .map(Finding::health)
+        .map(MemberResult::health)
         .findFirst()
         .orElseThrow();
   }

@@ -10,8 +10,8 @@ import dev.mainstay.operator.etcd.client.FakeEtcd.Mode;
 import dev.mainstay.operator.etcd.client.TestTls;
 import dev.mainstay.operator.etcd.client.TlsFiles;
 import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
-import dev.mainstay.operator.etcd.quorum.Finding;
-import dev.mainstay.operator.etcd.quorum.Reasons;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.StateMessage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.net.URI;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class ExternalEtcdTest {
       // Then
       assertThat(view.state()).isEqualTo(State.Healthy);
       assertThat(view.faultToleranceNow()).hasValue(1);
-      assertThat(view.findings()).extracting(Finding::node).containsOnlyNulls();
+      assertThat(view.findings()).extracting(MemberResult::node).containsOnlyNulls();
       assertThat(etcd.calls).hasValue(2 * 3 * 3 + 3); // the third round is at rest
     }
   }
@@ -71,7 +71,7 @@ class ExternalEtcdTest {
 
       // Then
       assertThat(view.state()).isEqualTo(State.SplitBrain);
-      assertThat(Reasons.of(view))
+      assertThat(StateMessage.of(view))
           .contains(FakeEtcd.host(3) + " answers for cluster 0000000000000bad")
           .contains("spec.external.endpoints");
     }

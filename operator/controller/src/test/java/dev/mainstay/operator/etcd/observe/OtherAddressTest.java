@@ -10,11 +10,11 @@ import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.Answer;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
-import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.quorum.TopologyViewUpdater;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +57,9 @@ class OtherAddressTest {
 
     // Then
     assertThat(view.state()).isEqualTo(State.Healthy);
-    assertThat(view.findings()).extracting(Finding::node).containsExactly("cp-1", "cp-2", "cp-3");
+    assertThat(view.findings())
+        .extracting(MemberResult::node)
+        .containsExactly("cp-1", "cp-2", "cp-3");
     assertThat(asked())
         .containsExactly(advertised.formatted(1), advertised.formatted(2), advertised.formatted(3));
   }
@@ -73,7 +75,9 @@ class OtherAddressTest {
 
     // Then
     assertThat(view.latest().quorate()).isTrue();
-    assertThat(view.findings()).extracting(Finding::node).containsExactly("cp-1", "cp-2", "cp-3");
+    assertThat(view.findings())
+        .extracting(MemberResult::node)
+        .containsExactly("cp-1", "cp-2", "cp-3");
   }
 
   @Test
@@ -161,7 +165,7 @@ class OtherAddressTest {
       answers = hosts.stream().map(this::answer).toList();
       now = now.plusSeconds(2);
       var round = EtcdSamples.round(now, nodes, true, answers);
-      view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
+      view = TopologyViewUpdater.next(view, round, SimulatedEtcd.RULES);
     }
   }
 

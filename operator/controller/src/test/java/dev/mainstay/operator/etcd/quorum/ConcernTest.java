@@ -222,7 +222,8 @@ class ConcernTest {
     // Then
     assertThat(view.state()).isEqualTo(State.AtRisk);
     assertThat(view.troubles().alarms()).containsExactly(new Alarm(Alarm.Kind.CORRUPT, 2));
-    assertThat(Reasons.of(sim.round(2))).contains("member 0000000000000002 has corrupted data");
+    assertThat(StateMessage.of(sim.round(2)))
+        .contains("member 0000000000000002 has corrupted data");
   }
 
   @Test

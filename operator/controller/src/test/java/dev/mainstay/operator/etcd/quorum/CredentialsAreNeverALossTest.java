@@ -87,6 +87,6 @@ class CredentialsAreNeverALossTest {
     TopologyView view = sim.set(0, fate).set(1, fate).set(2, fate).rounds(20);
 
     // Then
-    assertThat(Reasons.of(view)).contains("192.0.2.13: ").contains(remedy);
+    assertThat(StateMessage.of(view)).contains("192.0.2.13: ").contains(remedy);
   }
 }

@@ -103,7 +103,7 @@ class DisksTest {
     Set<String> named = new HashSet<>();
     for (int i = 0; i < rounds; i++) {
       TopologyView view = sim.round(2);
-      view.disks().member(view.latest()).map(Finding::title).ifPresent(named::add);
+      view.disks().member(view.latest()).map(MemberResult::title).ifPresent(named::add);
       assertThat(view.disks().slow() == null || view.state() != State.Healthy)
           .as("not Healthy beside a slow member")
           .isTrue();

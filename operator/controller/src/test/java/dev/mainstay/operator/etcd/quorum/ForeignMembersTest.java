@@ -83,9 +83,10 @@ class ForeignMembersTest {
   @Test
   void messageNamesTheNodeAndTheService() {
     TopologyView view =
-        TopologyFold.next(TopologyView.INITIAL, SplitRounds.of("AAB"), SimulatedEtcd.RULES);
+        TopologyViewUpdater.next(TopologyView.INITIAL, SplitRounds.of("AAB"), SimulatedEtcd.RULES);
 
-    assertThat(Reasons.of(view)).contains("excludes the API server of cp-3", ExcludedNodes.ADVICE);
+    assertThat(StateMessage.of(view))
+        .contains("excludes the API server of cp-3", ExcludedNodes.ADVICE);
   }
 
   private static Answer onLoopback(Answer answer) {

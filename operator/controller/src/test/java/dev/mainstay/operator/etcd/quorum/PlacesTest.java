@@ -59,7 +59,7 @@ class PlacesTest {
 
     // Then
     assertThat(view.certificateEndsWithin(Rules.CERTIFICATE_EXPIRING))
-        .extracting(Finding::title)
+        .extracting(MemberResult::title)
         .containsExactly("cp-3");
   }
 

@@ -152,7 +152,7 @@ public final class SimulatedEtcd {
 
   public TopologyView round(int seconds, Rules rules) {
     now = now.plusSeconds(seconds);
-    view = TopologyFold.next(view, observe(), rules);
+    view = TopologyViewUpdater.next(view, observe(), rules);
     return view;
   }
 
@@ -171,7 +171,7 @@ public final class SimulatedEtcd {
     return view;
   }
 
-  public Finding finding(int index) {
+  public MemberResult finding(int index) {
     return view.findings().stream()
         .filter(f -> f.member().id() == index + 1)
         .findFirst()

@@ -13,8 +13,8 @@ import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
-import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.quorum.TopologyViewUpdater;
 import dev.mainstay.operator.status.Layout;
 import java.net.URI;
 import java.time.Duration;
@@ -117,7 +117,7 @@ final class Replica {
       EtcdTargets targets = targets();
       List<Answer> answers = machines.stream().map(this::answer).toList();
       var round = EtcdSamples.round(now, targets.nodes(), targets.apiReachable(), answers);
-      view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
+      view = TopologyViewUpdater.next(view, round, SimulatedEtcd.RULES);
       recovery = recovery.next(targets, view, 9430, backups);
       file = RecoveryFile.of(machine(1).node, targets, view, recovery, 9430, backups).orElse(file);
     }

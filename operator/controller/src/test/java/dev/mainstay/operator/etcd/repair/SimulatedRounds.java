@@ -19,8 +19,8 @@ import dev.mainstay.operator.etcd.quorum.Performance.Reading;
 import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.quorum.SimulatedDisks;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
-import dev.mainstay.operator.etcd.quorum.TopologyFold;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
+import dev.mainstay.operator.etcd.quorum.TopologyViewUpdater;
 import dev.mainstay.operator.etcd.repair.io.RepairClient.Rounds;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
 import dev.mainstay.operator.status.Layout;
@@ -193,7 +193,7 @@ public final class SimulatedRounds {
     Round round =
         EtcdSamples.round(
             now, targets.nodes(), targets.otherNodes(), apiReachable, answers, pages());
-    view = TopologyFold.next(view, round, SimulatedEtcd.RULES);
+    view = TopologyViewUpdater.next(view, round, SimulatedEtcd.RULES);
     seen =
         new EtcdObservation(
             "main",

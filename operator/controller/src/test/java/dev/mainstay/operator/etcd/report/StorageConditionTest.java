@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.repair.SimulatedRounds;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.EtcdReason;
-import dev.mainstay.operator.status.Line;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,7 +38,7 @@ class StorageConditionTest {
     cluster.part(2).measuredQuota = measured << 20;
 
     // When
-    Line line = StorageCondition.of(cluster.minutes(1).view());
+    ConditionResult line = StorageCondition.of(cluster.minutes(1).view());
 
     // Then
     assertThat(line.reason()).isEqualTo(reason);

@@ -9,7 +9,7 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -150,8 +150,9 @@ class DisruptionTest {
 
   private static Outlook outlook(String sign) {
     return switch (sign) {
-      case "-" -> new Outlook(Truth.FALSE, "no other node can hold it");
-      case "?" -> new Outlook(Truth.UNKNOWN, "not every node has given its status lately");
+      case "-" -> new Outlook(ConditionStatus.FALSE, "no other node can hold it");
+      case "?" ->
+          new Outlook(ConditionStatus.UNKNOWN, "not every node has given its status lately");
       default -> Outlook.SURVIVES;
     };
   }

@@ -13,7 +13,7 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.status.AddressSurvival;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
-import dev.mainstay.operator.status.Truth;
+import dev.mainstay.operator.status.ConditionStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -226,7 +226,8 @@ class SafeNodesTest {
         case "full" -> sim.errors = List.of("memberID:2 alarm:NOSPACE ");
         case "denyStatus" -> sim.statusDenied = true;
         case "noApi" -> sim.apiReachable = false;
-        case "noAddress" -> prober.addresses = node -> new Outlook(Truth.FALSE, "no other holder");
+        case "noAddress" ->
+            prober.addresses = node -> new Outlook(ConditionStatus.FALSE, "no other holder");
         default -> throw new IllegalArgumentException(fault);
       }
     }

@@ -174,7 +174,7 @@ class MembershipTest {
             .toList();
     for (String speaker : speakers) {
       for (Instance instance : stored.get(running.get(speaker)).instances()) {
-        assertThat(instance.seats().stream().map(PoolConfig.Seat::node))
+        assertThat(instance.seats().stream().map(PoolConfig.PoolMember::node))
             .as("peers of %s", speaker)
             .containsAll(speakers);
       }

@@ -5,7 +5,7 @@ import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.vrrp.plan.Allocation.Seat;
+import dev.mainstay.operator.vrrp.plan.Allocation.VrrpMember;
 import dev.mainstay.operator.vrrp.plan.Allocation.Wishes;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -51,9 +51,9 @@ class AllocationTest {
     assertThat(given.instances().get(VIP).seats())
         .containsExactlyInAnyOrderEntriesOf(
             Map.of(
-                "cp-1", new Seat(254, "eth0", ip("192.0.2.11")),
-                "cp-2", new Seat(170, "eth0", ip("192.0.2.11")),
-                "cp-3", new Seat(85, "eth0", ip("192.0.2.11"))));
+                "cp-1", new VrrpMember(254, "eth0", ip("192.0.2.11")),
+                "cp-2", new VrrpMember(170, "eth0", ip("192.0.2.11")),
+                "cp-3", new VrrpMember(85, "eth0", ip("192.0.2.11"))));
   }
 
   @Test

@@ -13,7 +13,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -63,12 +63,12 @@ public final class PoolConfigWriter {
   }
 
   /** 0 for the seat that the address prefers. That is another seat for the next router id. */
-  public static int rank(Instance instance, Seat seat) {
+  public static int rank(Instance instance, PoolMember seat) {
     return (instance.seats().indexOf(seat) + instance.routerId()) % instance.seats().size();
   }
 
   /** The instance as the node with this seat runs it. */
-  public static Vrrp vrrp(PoolConfig config, Instance instance, Seat seat) {
+  public static Vrrp vrrp(PoolConfig config, Instance instance, PoolMember seat) {
     String label = seat.nic() + config.slot().label();
     // Far apart, so that two backups do not take over at the same time.
     int step = Vrrp.TOP_PRIORITY / instance.seats().size();
@@ -81,6 +81,9 @@ public final class PoolConfigWriter {
         OptionalInt.empty(),
         config.intervalMillis(),
         seat.source(),
-        instance.seats().stream().filter(other -> !other.equals(seat)).map(Seat::source).toList());
+        instance.seats().stream()
+            .filter(other -> !other.equals(seat))
+            .map(PoolMember::source)
+            .toList());
   }
 }

@@ -59,12 +59,12 @@ public record PoolConfig(
   }
 
   /** The VRRP instance of one address. {@code seats}: in the order of the nodes' names. */
-  public record Instance(IpAddress address, int routerId, List<Seat> seats) {
+  public record Instance(IpAddress address, int routerId, List<PoolMember> seats) {
     public Instance {
       seats = List.copyOf(seats);
     }
 
-    public Optional<Seat> seat(String node) {
+    public Optional<PoolMember> seat(String node) {
       return seats.stream().filter(seat -> seat.node().equals(node)).findFirst();
     }
   }
@@ -75,8 +75,8 @@ public record PoolConfig(
    * @param source the node's own address on that interface, from which it sends VRRP
    * @param joining whether the node must not hold this address yet, although it is a speaker
    */
-  public record Seat(String node, String nic, IpAddress source, boolean joining) {
-    public Seat(String node, String nic, IpAddress source) {
+  public record PoolMember(String node, String nic, IpAddress source, boolean joining) {
+    public PoolMember(String node, String nic, IpAddress source) {
       this(node, nic, source, false);
     }
   }
@@ -106,12 +106,12 @@ public record PoolConfig(
   /** Throws IllegalArgumentException, with the cause, if the text is damaged. */
   public static PoolConfig read(String text) {
     List<Lines.Line> lines = Lines.read(FIRST_LINE, text);
-    Map<IpAddress, List<Seat>> seats = new HashMap<>();
+    Map<IpAddress, List<PoolMember>> seats = new HashMap<>();
     for (Lines.Line line : Lines.of(lines, "seat").toList()) {
       seats
           .computeIfAbsent(line.address("address"), _ -> new ArrayList<>())
           .add(
-              new Seat(
+              new PoolMember(
                   line.text("node"),
                   line.text("interface"),
                   line.address("source"),
@@ -155,7 +155,7 @@ public record PoolConfig(
     for (Instance instance : instances) {
       String address = pair("address", instance.address());
       text.append("instance").append(address).append(pair("id", instance.routerId())).append('\n');
-      for (Seat seat : instance.seats()) {
+      for (PoolMember seat : instance.seats()) {
         text.append("seat").append(address).append(pair("node", seat.node()));
         text.append(pair("interface", seat.nic())).append(pair("source", seat.source()));
         text.append(seat.joining() ? pair("joining", true) : "").append('\n');

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolSlot;
 import dev.mainstay.operator.protocol.pool.ServicePort;
@@ -79,9 +79,9 @@ class PoolConfigWriterTest {
   }
 
   private static PoolConfig pool(int nodes, String nic) {
-    List<Seat> seats =
+    List<PoolMember> seats =
         IntStream.rangeClosed(1, nodes)
-            .mapToObj(i -> new Seat("n-" + i, nic, IpAddress.of("192.0.2.1" + i)))
+            .mapToObj(i -> new PoolMember("n-" + i, nic, IpAddress.of("192.0.2.1" + i)))
             .toList();
     List<Instance> instances =
         List.of(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Instance;
-import dev.mainstay.operator.protocol.pool.PoolConfig.Seat;
+import dev.mainstay.operator.protocol.pool.PoolConfig.PoolMember;
 import dev.mainstay.operator.protocol.pool.PoolConfig.Use;
 import dev.mainstay.operator.protocol.pool.PoolReport.Address;
 import dev.mainstay.operator.protocol.pool.PoolReport.Nic;
@@ -30,8 +30,8 @@ class PoolTextsTest {
                   ADDRESS,
                   60,
                   List.of(
-                      new Seat("a", "eth0", IpAddress.of("192.0.2.11")),
-                      new Seat("b", "bond0.7", IpAddress.of("192.0.2.12"), true))),
+                      new PoolMember("a", "eth0", IpAddress.of("192.0.2.11")),
+                      new PoolMember("b", "bond0.7", IpAddress.of("192.0.2.12"), true))),
               new Instance(IpAddress.of("2001:db8::1"), 61, List.of())),
           List.of(
               new Use(

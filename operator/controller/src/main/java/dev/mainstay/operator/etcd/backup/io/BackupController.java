@@ -17,7 +17,7 @@ import dev.mainstay.operator.etcd.backup.ClusterState;
 import dev.mainstay.operator.etcd.backup.ExtraBackup;
 import dev.mainstay.operator.etcd.backup.NodeProblem;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.EtcdReason;
@@ -51,18 +51,18 @@ public record BackupController(
    * @param guard the drain guard's state in this reconcile
    * @param seen the latest observation, if it is fresh
    */
-  public Step<BackupReport> plan(
+  public FeaturePlan<BackupReport> plan(
       EtcdTopology topology, @Nullable GuardStatus guard, Optional<EtcdObservation> seen) {
     BackupSpec spec = topology.getSpec().backup();
     BackupStatus before = topology.getStatus() == null ? null : topology.getStatus().backup();
     Runnable stop = () -> Optional.ofNullable(before).ifPresent(_ -> deletePods(topology));
     if (spec == null) {
-      return Step.of(null, null, stop);
+      return FeaturePlan.of(null, null, stop);
     }
     Optional<BackupConditions> refusal =
         BackupConditions.refusal(topology.getSpec(), settings, layout.get());
     if (settings == null || refusal.isPresent()) {
-      return Step.of(new BackupReport(null, refusal.orElseThrow()), null, stop);
+      return FeaturePlan.of(new BackupReport(null, refusal.orElseThrow()), null, stop);
     }
     String name = topology.getMetadata().getName();
     String folder = settings.folder(name, topology.getSpec());
@@ -78,10 +78,10 @@ public record BackupController(
             before != null && folder.equals(before.folder()) ? before : BackupLedger.empty(folder));
     round.run();
     BackupPlanner plan = round.planner();
-    return Step.of(
+    return FeaturePlan.of(
         new BackupReport(
             plan.status().withExtraTime(plan.extra().lastTime()), BackupConditions.of(plan)),
-        round.busy() || (plan.requested() && plan.obstacle().isEmpty()) ? Step.SOON : null,
+        round.busy() || (plan.requested() && plan.obstacle().isEmpty()) ? FeaturePlan.SOON : null,
         () -> {
           round.ended().forEach(pods::delete);
           warn(topology, before == null ? null : before.failure(), plan.status().failure());

@@ -16,7 +16,7 @@ import dev.mainstay.operator.etcd.drain.Timers;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.etcd.safety.DrainSafety;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.ApiError;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Node;
@@ -82,18 +82,18 @@ public final class DrainController implements DrainGuard {
   }
 
   @Override
-  public Step<GuardStatus> plan(EtcdTopology topology, Optional<EtcdObservation> seen) {
+  public FeaturePlan<GuardStatus> plan(EtcdTopology topology, Optional<EtcdObservation> seen) {
     if (!topology.getSpec().guardsDrains()) {
-      return Step.only(null);
+      return FeaturePlan.only(null);
     }
     String name = topology.getMetadata().getName();
     GuardStatus before = DrainReport.stored(topology);
     Optional<String> active = etcd.duplicateOf(name).or(etcd::guarded);
     if (active.isEmpty()) { // the probes learn of the field through another informer
-      return Step.of(before, Step.SOON, () -> {});
+      return FeaturePlan.of(before, FeaturePlan.SOON, () -> {});
     }
     if (!active.get().equals(name)) {
-      return Step.only(
+      return FeaturePlan.only(
           DrainReport.inactive(
               DrainReason.ANOTHER_GUARD_ACTIVE,
               "EtcdTopology %s is older. Set spec.disruption.guard only there."
@@ -101,7 +101,7 @@ public final class DrainController implements DrainGuard {
     }
     try {
       DrainPlan plan = decide(before, topology.getSpec().paused(), seen, etcd.disruptions(name));
-      return new Step<>(
+      return new FeaturePlan<>(
           plan.status(),
           List.of(),
           plan.changes().stream().anyMatch(c -> c instanceof Release || c instanceof RemoveObjects),
@@ -111,7 +111,7 @@ public final class DrainController implements DrainGuard {
       // The status of etcd is written all the same.
       String error =
           "The guard's pods, budgets or Nodes cannot be read: %s.".formatted(ApiError.message(e));
-      return Step.of(
+      return FeaturePlan.of(
           DrainReport.failed(before, error, objects.namespace()),
           again(before),
           this::forgetTimers);
@@ -158,7 +158,7 @@ public final class DrainController implements DrainGuard {
   }
 
   private static @Nullable Duration again(GuardStatus status) {
-    Duration pause = moving(status).isPresent() ? WHILE_MOVING : Step.SOON;
+    Duration pause = moving(status).isPresent() ? WHILE_MOVING : FeaturePlan.SOON;
     return status.waiting().isEmpty() ? null : pause;
   }
 

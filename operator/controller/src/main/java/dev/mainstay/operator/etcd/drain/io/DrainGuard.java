@@ -5,7 +5,7 @@ import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.operator.etcd.drain.DrainReason;
 import dev.mainstay.operator.etcd.drain.DrainReport;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,7 +14,7 @@ public interface DrainGuard {
   /** For an operator without the rights. */
   DrainGuard DISABLED =
       (topology, _) ->
-          Step.only(
+          FeaturePlan.only(
               topology.getSpec().guardsDrains()
                   ? DrainReport.inactive(
                       DrainReason.MAINTENANCE_DISABLED,
@@ -23,7 +23,7 @@ public interface DrainGuard {
                   : null);
 
   /** Reads and decides, but changes nothing. */
-  Step<GuardStatus> plan(EtcdTopology topology, Optional<EtcdObservation> seen);
+  FeaturePlan<GuardStatus> plan(EtcdTopology topology, Optional<EtcdObservation> seen);
 
   /** Calls the listener with the name of a resource that needs a decision; returns the stop. */
   default Runnable listen(Consumer<String> listener) {

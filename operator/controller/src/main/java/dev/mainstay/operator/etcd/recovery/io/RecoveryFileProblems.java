@@ -1,7 +1,7 @@
 package dev.mainstay.operator.etcd.recovery.io;
 
 import dev.mainstay.operator.etcd.quorum.NodeFact;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Warnings;
@@ -37,7 +37,7 @@ public final class RecoveryFileProblems {
   }
 
   /** From each node's last answer. It does not wait, because a dead node must delay no status. */
-  public Step<Void> plan(List<NodeFact> nodes) {
+  public FeaturePlan<Void> plan(List<NodeFact> nodes) {
     nodes.forEach(this::ask);
     Map<String, String> known = Map.copyOf(causes);
     List<String> failing =
@@ -47,13 +47,13 @@ public final class RecoveryFileProblems {
             .sorted()
             .toList();
     if (failing.isEmpty()) {
-      return Step.only(null);
+      return FeaturePlan.only(null);
     }
     String text =
         "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-file-on-each-node."
             .formatted(
                 String.join(", ", failing), failing.getFirst(), known.get(failing.getFirst()));
-    return Step.warning(
+    return FeaturePlan.warning(
         Warnings.of(EtcdReason.RECOVERY_FILE_NOT_WRITTEN, String.join(", ", failing), text));
   }
 

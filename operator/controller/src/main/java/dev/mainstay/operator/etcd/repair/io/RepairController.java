@@ -15,7 +15,7 @@ import dev.mainstay.operator.etcd.repair.RepairFacts;
 import dev.mainstay.operator.etcd.repair.RepairPlan;
 import dev.mainstay.operator.etcd.repair.RepairPlan.Call;
 import dev.mainstay.operator.etcd.repair.RepairPlanner;
-import dev.mainstay.operator.etcd.step.Step;
+import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.NodeState;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.RootCause;
@@ -59,7 +59,7 @@ public final class RepairController {
   }
 
   /** Reads and decides, but changes nothing. {@code guard}: its state in this reconcile. */
-  public Step<RepairStatus> plan(EtcdTopology topology, @Nullable GuardStatus guard) {
+  public FeaturePlan<RepairStatus> plan(EtcdTopology topology, @Nullable GuardStatus guard) {
     String name = topology.getMetadata().getName();
     EtcdTopologySpec spec = topology.getSpec();
     boolean wanted = spec.wantsAnyRepair();
@@ -93,13 +93,13 @@ public final class RepairController {
                 .map(RepairPlanner::plan);
     RepairPlan plan =
         decide.get().orElse(new RepairPlan(before, null, List.of(), List.of(), false));
-    return new Step<>(
+    return new FeaturePlan<>(
         wanted ? plan.status() : null,
         Stream.concat(
                 Stream.of(disabled(spec)).filter(_ -> wanted && !enabled), plan.warnings().stream())
             .toList(),
         false,
-        plan.soon() ? Step.SOON : null,
+        plan.soon() ? FeaturePlan.SOON : null,
         () -> {
           plan.ended().forEach(repair -> end(name, repair));
           Optional.ofNullable(plan.call()).ifPresent(call -> send(name, call, decide.get()));

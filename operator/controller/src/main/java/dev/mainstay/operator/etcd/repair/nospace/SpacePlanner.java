@@ -3,7 +3,7 @@ package dev.mainstay.operator.etcd.repair.nospace;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Alarm;
-import dev.mainstay.operator.etcd.quorum.Finding;
+import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
 import dev.mainstay.operator.etcd.repair.Etcdctl;
@@ -97,7 +97,7 @@ public final class SpacePlanner {
                     .formatted(KEPT.toMinutes()));
   }
 
-  private List<Step> steps(List<Finding> members) {
+  private List<Step> steps(List<MemberResult> members) {
     Optional<String> any =
         targets.stacked()
             ? members.stream().findFirst().flatMap(first -> Etcdctl.onNode(targets, first))
@@ -136,7 +136,7 @@ public final class SpacePlanner {
     return steps;
   }
 
-  private List<Step> makeRoom(List<Finding> members) {
+  private List<Step> makeRoom(List<MemberResult> members) {
     Optional<String> warning = Defragmentation.warning(members);
     if (warning.isPresent()) {
       return List.of(
@@ -145,12 +145,12 @@ public final class SpacePlanner {
     // A learner refuses a defragmentation.
     return members.stream()
         .filter(f -> f.member().started() && !f.member().learner())
-        .sorted(Comparator.comparing(Finding::title))
+        .sorted(Comparator.comparing(MemberResult::title))
         .map(this::defragment)
         .toList();
   }
 
-  private Step defragment(Finding member) {
+  private Step defragment(MemberResult member) {
     return step(
         (targets.stacked() ? "On " : "At ")
             + member.title()

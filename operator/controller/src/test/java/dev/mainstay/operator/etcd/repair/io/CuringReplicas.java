@@ -40,7 +40,7 @@ final class CuringReplicas {
   private final Path folder;
   private final Map<String, Running> running = new TreeMap<>();
 
-  private record Running(CureRunner runner, CureRunner.Dependencies with) {}
+  private record Running(NoSpaceRecoveryRunner runner, NoSpaceRecoveryRunner.Dependencies with) {}
 
   CuringReplicas(Path folder) {
     this.folder = folder;
@@ -51,16 +51,16 @@ final class CuringReplicas {
     Path state = folder.resolve(node);
     var registry = new SimpleMeterRegistry();
     var with =
-        new CureRunner.Dependencies(
+        new NoSpaceRecoveryRunner.Dependencies(
             _ -> etcd,
             () -> apiReachable,
             time,
             time::nanos,
             node,
             new RepairJournal(registry),
-            new CureNotes(state, EtcdSamples.JSON, this::page),
+            new NoSpaceRecoveryNotes(state, EtcdSamples.JSON, this::page),
             maintenance);
-    running.put(node, new Running(new CureRunner(this::watch, this::calls, with), with));
+    running.put(node, new Running(new NoSpaceRecoveryRunner(this::watch, this::calls, with), with));
   }
 
   void kill(String node) {
@@ -113,12 +113,12 @@ final class CuringReplicas {
         onlyMoves);
   }
 
-  private CureCalls calls(EtcdClient client) {
-    return new CureCalls(
+  private NoSpaceRecoveryCalls calls(EtcdClient client) {
+    return new NoSpaceRecoveryCalls(
         client,
         clusters,
         members.stream()
-            .map(m -> new CureCalls.Target(m, m.name(), etcd.url(m.id()), measuredQuota))
+            .map(m -> new NoSpaceRecoveryCalls.Target(m, m.name(), etcd.url(m.id()), measuredQuota))
             .toList());
   }
 }

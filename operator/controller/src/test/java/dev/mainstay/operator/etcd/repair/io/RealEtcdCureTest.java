@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One replica cures three real members. {@link CureTest} has the faults and the other replicas. */
+/**
+ * One replica cures three real members. {@link NoSpaceRecoveryTest} has the faults and the other
+ * replicas.
+ */
 @Timeout(400)
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
