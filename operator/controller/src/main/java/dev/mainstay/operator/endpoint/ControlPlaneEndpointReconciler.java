@@ -83,8 +83,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes at most one thing per call. Failed reconciles are retried without limit, at most 10 s
- * apart.
+ * The reconciler of ControlPlaneEndpoints. It changes at most one thing per call. Failed reconciles
+ * are retried without limit, at most 10 s apart.
  */
 @ControllerConfiguration(
     name = "controlplaneendpoint",

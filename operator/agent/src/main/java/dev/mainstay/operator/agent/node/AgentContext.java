@@ -1,6 +1,6 @@
 package dev.mainstay.operator.agent.node;
 
-/** What the agents of an endpoint and of a pool both work with. */
+/** The dependencies that the agents of an endpoint and of a pool have in common. */
 public interface AgentContext {
   HostSystem node();
 

@@ -4,7 +4,7 @@ import dev.mainstay.operator.protocol.net.PortSlot;
 import java.util.function.Consumer;
 
 /**
- * What all parts of the agent share.
+ * The dependencies that all parts of an endpoint's agent share.
  *
  * @param slot of the endpoint, which decides ports and names
  * @param log takes one line

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Everything of the node that the agent uses besides its files. Tests have a fake. */
+/** The node's kernel, processes and programs, as the agent uses them. Tests have a fake. */
 public interface HostSystem {
   IpAddress LOOPBACK = IpAddress.of("127.0.0.1");
 

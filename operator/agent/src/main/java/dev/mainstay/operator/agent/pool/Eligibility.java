@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that decides whether keepalived may take an address on this node, except the port filter.
+ * The facts that decide whether keepalived may take an address on this node, except the port
+ * filter.
  *
  * @param enabled whether it may now
- * @param claimed whether it was enabled, and the node has at most given way to its peers since
- *     then. A stranger that began to answer later must not keep all nodes from taking the address
+ * @param claimed whether it was enabled once, and has since been disabled only to give way to a
+ *     peer. A stranger that began to answer later must not keep all nodes from taking the address
  *     back
  * @param link the seat's interface, if it has the source address
  * @param heard whether the VRRP of the peer that has the address arrives

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Whether this node has the ready pods that an address with the policy Local needs. */
+/** The check whether this node has the ready pods that an address with the policy Local needs. */
 final class LocalPodReadiness {
 
   /** While kube-proxy restarts, its rules still work. */

@@ -35,8 +35,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /**
- * Connects the parts that end dead connections of clients. They have threads of their own, because
- * the agent's rounds must not wait for other nodes.
+ * The watches that end dead connections, avoid API servers, and demote or exclude this node. They
+ * have threads of their own, because the agent's rounds must not wait for other nodes.
  */
 final class BackgroundWatches {
   private static final int SHORTEST_PAUSE_MILLIS = 5;

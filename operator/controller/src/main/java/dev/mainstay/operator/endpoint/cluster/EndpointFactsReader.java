@@ -51,8 +51,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects one snapshot from the caches and the probes. It asks the API server where a cache may be
- * stale.
+ * The reader of {@link EndpointFacts}, from the caches and the probes. It asks the API server where
+ * a cache may be stale.
  */
 public final class EndpointFactsReader {
   private static final Logger LOG = LoggerFactory.getLogger(EndpointFactsReader.class);

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides which nodes have left. The API server has to confirm twice that the Node is gone or no
- * longer selected.
+ * The decision which nodes have left. The API server has to confirm twice that the Node is gone or
+ * no longer selected.
  *
  * @param gone participants that leave now
  * @param unconfirmed participants that the node list lacks, but that are not confirmed as gone

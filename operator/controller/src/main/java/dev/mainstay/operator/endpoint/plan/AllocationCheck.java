@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Says whether an endpoint can have ports and VRRP router ids, and what to do if it cannot.
+ * The check whether an endpoint can have ports and VRRP router ids, and what to do if it cannot.
  *
  * @param endpoint name of the resource
  * @param damaged by resource name, why the numbers of this endpoint are unknown

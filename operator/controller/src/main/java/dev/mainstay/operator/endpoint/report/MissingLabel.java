@@ -5,7 +5,7 @@ import dev.mainstay.operator.kube.Node;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A Node that its kubelet has registered again has no role. Then no machine is missing. */
+/** The advice for a control-plane Node that has lost its role label by registering again. */
 final class MissingLabel {
   private MissingLabel() {}
 

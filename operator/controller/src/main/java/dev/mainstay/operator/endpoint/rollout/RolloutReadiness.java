@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Whether pods have proven that they work, and whether nodes could hold a virtual IP. Pure, except
- * for the times that it measures in {@link PodTimers}.
+ * The check whether pods have proven that they work, and whether nodes could hold a virtual IP.
+ * Pure, except for the times that it measures in {@link PodTimers}.
  *
  * <p>The times in a pod's status come from the clock of its node, so they cannot be compared with
  * ours. Instead we measure for how long this operator has seen a pod as ready or not ready.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes the text that explains a state. Conditions, Events, log and history use the same text. */
+/** The text that explains a state. Conditions, Events, log and history use the same text. */
 public final class StateMessage {
   private static final int MAX = 500;
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the published view from the previous view and a new round.
+ * The function that computes the published view from the previous view and a new round.
  *
  * <p>The fault tolerance and the members change after two equal rounds. A better state is published
  * after two rounds, a worse one after the hold time. A second cluster id is published at once.

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one feature has planned in a reconcile.
+ * The plan of one feature for one reconcile.
  *
  * @param status the feature's part of the status; null while it is turned off
  * @param warnings each is also an Event, and follows the message of Ready

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of one step of a cure. {@code client} is not that of the prober. */
+/** The requests of one step of a NOSPACE recovery. {@code client} is not that of the prober. */
 public record NoSpaceRecoveryCalls(EtcdClient client, int clusters, List<Target> members) {
   private static final Duration READ = Duration.ofSeconds(3);
   private static final Duration DISARM = Duration.ofSeconds(10);

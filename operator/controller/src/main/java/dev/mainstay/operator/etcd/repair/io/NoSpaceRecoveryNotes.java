@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The last cure of each resource. A full etcd stores nothing, so a replica keeps its own in its
- * volume, and reads those of the others from their pages. Thread-safe.
+ * The last NOSPACE recovery of each resource. A full etcd stores nothing, so a replica keeps its
+ * own in its volume, and reads those of the others from their pages. Thread-safe.
  */
 public final class NoSpaceRecoveryNotes {
   /** Where a replica serves {@link #page}. */

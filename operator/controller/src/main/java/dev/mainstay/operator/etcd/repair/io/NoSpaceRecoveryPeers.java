@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** What the other replicas have said about their cures during one alarm. For one thread. */
+/** The reports of the other replicas about their recoveries during one alarm. For one thread. */
 final class NoSpaceRecoveryPeers {
   /** A replica that restarts within this time goes on with its cure. Later, another one begins. */
   private static final Duration SILENCE = Duration.ofMinutes(1);

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the steps of {@link NoSpaceRecoveryPlanner} for one resource. It runs in every
+ * The executor of the steps of {@link NoSpaceRecoveryPlanner} for one resource. It runs in every
  * replica and outside the reconcilers, because no Lease can be renewed while the database is full.
  * It has a thread and connections only during the alarm.
  */

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All that the next step of a cure depends on.
+ * The facts on which the next step of a NOSPACE recovery depends.
  *
  * @param forbidden why the resource allows no step now; empty if it does
  * @param clusters how many clusters answer at the watched addresses

@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The reasons for which a replica takes no step of a cure. They are checked before each step. */
+/**
+ * The reasons for which a replica takes no step of a NOSPACE recovery. They are checked before each
+ * step.
+ */
 final class NoSpaceRecoveryGates {
   /** A client that fills the database again and again must not cause a pause each time. */
   private static final Duration BETWEEN_CURES = Duration.ofHours(1);

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Chooses the next step of a cure: compact, defragment one member after the other, disarm. The
- * sizes of the files say whether a call has worked, because etcd goes on after a timeout.
+ * The choice of the next step of a NOSPACE recovery: compact, defragment one member after the
+ * other, disarm. The sizes of the files say whether a call has worked, because etcd goes on after a
+ * timeout.
  */
 public final class NoSpaceRecoveryPlanner {
   /** There is no Lease, so each replica leaves this time to each one before it. */

@@ -2,7 +2,7 @@ package dev.mainstay.operator.etcd.repair.nospace;
 
 import dev.mainstay.operator.etcd.repair.nospace.NoSpaceRecovery.Call;
 
-/** What a replica does next about the alarm NOSPACE. */
+/** The next step of a replica against the alarm NOSPACE. */
 public sealed interface NoSpaceRecoveryStep {
   /** Nothing. {@code text} tells the reader of the status page why; empty without the alarm. */
   record Wait(String text) implements NoSpaceRecoveryStep {}
