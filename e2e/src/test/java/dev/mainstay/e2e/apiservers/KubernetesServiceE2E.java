@@ -1,5 +1,7 @@
 package dev.mainstay.e2e.apiservers;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.mainstay.e2e.lab.LabException;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +55,11 @@ class KubernetesServiceE2E {
     createEndpoint();
     ServiceUser pod = ServiceUser.start(cluster, cluster.nodes().getLast());
     var guide = new Guide("kubernetes-service.md", cluster);
+
+    // When the flag comes before the field, then
+    assertThatThrownBy(() -> guide.run(1)).isInstanceOf(LabException.class);
+    assertThat(guide.run("cat /etc/kubernetes/manifests/kube-apiserver.yaml", cluster.nodes().getFirst()))
+        .doesNotContain("endpoint-reconciler-type");
 
     // When
     var _ = guide.run(0);

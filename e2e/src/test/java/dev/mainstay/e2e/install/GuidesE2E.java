@@ -1,5 +1,7 @@
 package dev.mainstay.e2e.install;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import dev.mainstay.e2e.lab.LabException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Conditions;
@@ -98,6 +100,18 @@ class GuidesE2E {
         .forEach(node -> guide.run("ip route replace default via " + other.gateway(), node));
     guide.prepareInstallation();
 
+    // When the steps that use the address come too early
+    for (int block : List.of(3, 4, 5)) {
+      assertThatThrownBy(() -> guide.run(block)).isInstanceOf(LabException.class);
+    }
+
+    // Then
+    for (LabNode node : cluster.nodes()) {
+      assertThat(guide.run("grep -h server: /etc/kubernetes/*.conf", node)).doesNotContain(cluster.virtualIp(0));
+    }
+    assertThat(cluster.kubectl("get", "configmap", "-A", "-o", "yaml").orThrow("get configmaps"))
+        .doesNotContain("https://" + cluster.virtualIp(0));
+
     // When
     for (int block = 0; block < guide.size(); block++) {
       var _ = guide.run(block);
@@ -131,6 +145,8 @@ class GuidesE2E {
     guide.prepareInstallation();
     var _ = guide.run(0);
     var _ = guide.run(1);
+    // Too early. If it had moved a manifest, the same block would fail below.
+    assertThatThrownBy(() -> guide.run(3)).isInstanceOf(LabException.class);
     String told = guide.run(2);
     LabNode holder = cluster.node(told.strip().lines().toList().getLast());
 
