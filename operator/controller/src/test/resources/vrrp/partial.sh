@@ -132,9 +132,9 @@ answers() {
   TARGET=$VIP/9443 serves "$1" 503
 }
 
-# raised NODE: waits until its keepalived has the priority of a confirmed holder
+# raised NODE [TIMES]: waits until its keepalived has risen to the priority of a confirmed holder
 raised() {
-  await "grep -o 'effective priority from .*' /run/cp-$1/log | tail -n 1 | grep -c 'to 253$'" 1
+  await "grep -c 'effective priority from .* to 253$' /run/cp-$1/log" "${2:-1}"
 }
 
 # The nodes whose keepalived has ever lowered its priority.

@@ -53,16 +53,11 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
         .containsExactly("cp-2 serves", "demoted: cp-1", "cp-3 serves");
   }
 
-  /** cp-1 has the highest stored priority. CI runs the fault that no demotion ends. */
-  @Test
-  void holderStaysWhileASeniorStandbyHearsNoVrrp() throws IOException {
-    holderStays("meta l4proto 112 drop", IPV4);
-  }
-
+  /** cp-1 has the highest stored priority. */
   @Tag("whole")
   @ParameterizedTest
-  @CsvSource({"drop, 192.0.2.", "drop, 2001:db8::"})
-  void holderStays(String fault, String subnet) throws IOException {
+  @CsvSource({"meta l4proto 112 drop, 192.0.2.", "drop, 192.0.2.", "drop, 2001:db8::"})
+  void holderStaysWhileASeniorStandbyDoesNotHearIt(String fault, String subnet) throws IOException {
     assertThat(
             run(
                 """
@@ -83,15 +78,21 @@ class HalfBrokenNodeTest extends WholeDataPlaneTestBase {
             run(
                 """
                 cluster 2; raised 2
-                configure off; sleep 3; configure on; sleep 3; raised 2
+                configure off; sleep 4; configure on; raised 2 2
+                sed -i 's/generation=1/generation=3/' /check/cp-?.on; configure on
+                await "grep -c 'Reload complete' /run/cp-2/log" 3
                 echo "gave way: $(sed -n '/Entering MASTER/,$p' /run/cp-2/log | grep -c 'Entering BACKUP')"
                 for pid in $(ip netns pids cp-2); do ! grep -qa AgentMain /proc/$pid/cmdline || kill -STOP $pid; done
                 sed -i '/nopreempt/d; s/^    priority .*/    priority 254/' /check/cp-3.on; configure on
                 serves 3
-                grep -o 'effective priority from .*' /run/cp-2/log | tail -n 1
+                grep -o -e 'higher priority .*' -e 'effective priority .*' /run/cp-2/log | tail -n 2
                 """,
                 IPV4))
-        .containsExactly("gave way: 0", "cp-3 serves", "effective priority from 253 to 194");
+        .containsExactly(
+            "gave way: 0",
+            "cp-3 serves",
+            "higher priority 254, ours 253",
+            "effective priority from 253 to 194");
   }
 
   /** The quorum is lost in the end, so only HAProxy answers. */
