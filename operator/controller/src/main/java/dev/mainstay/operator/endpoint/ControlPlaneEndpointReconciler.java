@@ -297,11 +297,11 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     state
         .reminders()
         .due(Reminders.late(snapshot.nodeConfigs(), snapshot.running()))
-        .forEach(node -> applier.nudge(snapshot, node));
+        .forEach(node -> applier.nudges().agent(snapshot, node));
     state
         .serverReminders()
         .due(ServerListUpdate.of(snapshot, ServerList.NONE).late())
-        .forEach(node -> applier.nudgeLoadBalancers(snapshot, node));
+        .forEach(node -> applier.nudges().loadBalancers(snapshot, node));
   }
 
   private Verdict checkGates(EndpointFacts snapshot, EndpointPlan plan, ServiceOutcome service) {

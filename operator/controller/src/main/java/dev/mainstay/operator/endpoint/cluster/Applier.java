@@ -29,7 +29,6 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +43,7 @@ public final class Applier {
   private final KubernetesClient client;
   private final String namespace;
   private final ObjectMapper json;
-  private final Clock clock;
+  private final PodNudges nudges;
   private final Leases leases;
   private final Provider.OfNode providers;
 
@@ -55,7 +54,7 @@ public final class Applier {
       Clock clock,
       Provider.OfNode providers) {
     this.providers = providers;
-    this.clock = clock;
+    this.nudges = new PodNudges(client, namespace, clock);
     this.client = client;
     this.namespace = namespace;
     this.leases = new Leases(client, namespace, clock);
@@ -129,7 +128,7 @@ public final class Applier {
                             PatchContext.of(PatchType.JSON_MERGE),
                             "{\"data\":{\"%s\":null}}".formatted(key));
                   }
-                  nudge(snapshot, r.node());
+                  nudges.agent(snapshot, r.node());
                 });
       }
       case PassLeases p ->
@@ -151,7 +150,7 @@ public final class Applier {
             .addKeyValue("name", snapshot.name())
             .log("list of API servers written: {}", String.join(", ", w.list().names()));
         if (applyAsRead(snapshot, w.list().configMap(settings)).isPresent()) {
-          snapshot.nodes().keySet().forEach(node -> nudgeLoadBalancers(snapshot, node));
+          snapshot.nodes().keySet().forEach(node -> nudges.loadBalancers(snapshot, node));
         }
       }
       case RolloutStep.Other o ->
@@ -187,7 +186,7 @@ public final class Applier {
         (node, text) ->
             log(snapshot, node, "keepalived configuration %s written", ConfigHash.of(text)));
     if (applyIfUnchanged(snapshot, ConfigMaps.vip(settings, files, text(allocation))).isPresent()) {
-      texts.keySet().forEach(node -> nudge(snapshot, node));
+      texts.keySet().forEach(node -> nudges.agent(snapshot, node));
     }
   }
 
@@ -275,34 +274,8 @@ public final class Applier {
     return ServerSideApply.apply(client, object);
   }
 
-  /**
-   * Changes an annotation of the pod, so that the kubelet updates the pod's volumes at once instead
-   * of after a minute. The value is the time, because the same value again would be no change.
-   */
-  public void nudge(EndpointFacts snapshot, String node) {
-    nudge(snapshot, node, Component.VIP::equals);
-  }
-
-  /** The same for the pods that read the list of API servers. */
-  public void nudgeLoadBalancers(EndpointFacts snapshot, String node) {
-    nudge(snapshot, node, Component::balances);
-  }
-
-  private void nudge(EndpointFacts snapshot, String node, Predicate<Component> components) {
-    snapshot.pods().stream()
-        .filter(p -> Component.of(p).filter(components).isPresent())
-        .filter(p -> node.equals(p.getSpec().getNodeName()))
-        .filter(p -> p.getMetadata().getDeletionTimestamp() == null)
-        .forEach(
-            p ->
-                client
-                    .pods()
-                    .inNamespace(namespace)
-                    .withName(p.getMetadata().getName())
-                    .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
-                            .formatted(Labels.NUDGE, clock.instant())));
+  public PodNudges nudges() {
+    return nudges;
   }
 
   String text(Allocation allocation) {

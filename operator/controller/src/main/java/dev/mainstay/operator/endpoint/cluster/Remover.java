@@ -175,7 +175,7 @@ public record Remover(
     log(snapshot, "stopping keepalived on " + String.join(", ", nodes));
     applier.apply(
         ConfigMaps.vipOnRemoval(settings, left, applier.text(snapshot.allocation()), kept));
-    nodes.forEach(node -> applier.nudge(snapshot, node));
+    nodes.forEach(node -> applier.nudges().agent(snapshot, node));
   }
 
   /**
