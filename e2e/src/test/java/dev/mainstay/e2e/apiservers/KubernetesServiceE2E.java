@@ -1,15 +1,15 @@
 package dev.mainstay.e2e.apiservers;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.mainstay.e2e.lab.LabException;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.EndpointReconciler;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
@@ -58,7 +58,9 @@ class KubernetesServiceE2E {
 
     // When the flag comes before the field, then
     assertThatThrownBy(() -> guide.run(1)).isInstanceOf(LabException.class);
-    assertThat(guide.run("cat /etc/kubernetes/manifests/kube-apiserver.yaml", cluster.nodes().getFirst()))
+    assertThat(
+            guide.run(
+                "cat /etc/kubernetes/manifests/kube-apiserver.yaml", cluster.nodes().getFirst()))
         .doesNotContain("endpoint-reconciler-type");
 
     // When

@@ -1,8 +1,7 @@
 package dev.mainstay.e2e.install;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.mainstay.e2e.lab.LabException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Guide;
@@ -11,6 +10,7 @@ import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NewCluster;
 import dev.mainstay.e2e.lab.ConnectionProbe;
 import dev.mainstay.e2e.lab.KubeadmCluster;
+import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
@@ -107,7 +107,8 @@ class GuidesE2E {
 
     // Then
     for (LabNode node : cluster.nodes()) {
-      assertThat(guide.run("grep -h server: /etc/kubernetes/*.conf", node)).doesNotContain(cluster.virtualIp(0));
+      assertThat(guide.run("grep -h server: /etc/kubernetes/*.conf", node))
+          .doesNotContain(cluster.virtualIp(0));
     }
     assertThat(cluster.kubectl("get", "configmap", "-A", "-o", "yaml").orThrow("get configmaps"))
         .doesNotContain("https://" + cluster.virtualIp(0));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Failovers;
+import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
@@ -15,6 +16,7 @@ import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.peers.KubeVip;
 import dev.mainstay.e2e.support.SharedCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,6 +143,19 @@ public class KubeVipE2E {
         cluster.faults().startApiServer(holder);
       }
     }
+    // Its kubelet has been without an API server, and a removal does not wait for a node that is
+    // not Ready.
+    var _ = Leases.awaitRenewal(cluster, holder, Instant.now());
+    Waiting.until(
+        holder.name() + " is Ready",
+        Duration.ofMinutes(2),
+        Duration.ofSeconds(1),
+        () ->
+            cluster
+                    .kubectl(
+                        "wait", "node/" + holder.name(), "--for=condition=Ready", "--timeout=5s")
+                    .exitCode()
+                == 0);
   }
 
   /** The next kube-vip of the node removes the address before it takes part in the election. */
