@@ -29,7 +29,7 @@ class CodeMapTest {
     }
 
     // Then
-    assertThat(named).contains("vrrp/plan", "CureRunner");
+    assertThat(named).contains("vrrp/plan", "NoSpaceRecoveryRunner");
     assertThat(
             named.stream()
                 .filter(
