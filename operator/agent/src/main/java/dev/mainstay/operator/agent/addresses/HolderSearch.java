@@ -21,9 +21,8 @@ public final class HolderSearch {
    * each one waits until the nodes with a higher priority can have started and taken the address.
    */
   public static int patienceMillis(Vrrp vrrp) {
-    return (4 * vrrp.intervalMillis() + START_MILLIS)
-        * (Vrrp.TOP_PRIORITY - vrrp.priority())
-        / PRIORITY_STEP;
+    int behind = vrrp.isFirst() ? 0 : Vrrp.TOP_PRIORITY - vrrp.priority();
+    return (4 * vrrp.intervalMillis() + START_MILLIS) * behind / PRIORITY_STEP;
   }
 
   /** Two intervals, and a second for a busy holder or one that still has a slower profile. */

@@ -61,8 +61,7 @@ public record AddressBridge(int slot) {
   public static List<Action> untilKeepalivedStarts(AgentConfig active) {
     List<Action> actions = new ArrayList<>();
     for (Vip vip : active.all().vips()) {
-      int priority = active.all().vrrp(vip.address()).map(Vrrp::priority).orElse(0);
-      if (priority == Vrrp.TOP_PRIORITY) {
+      if (active.all().vrrp(vip.address()).filter(Vrrp::isFirst).isPresent()) {
         actions.add(new Lend(vip.address(), START_SECONDS));
         actions.add(new Announce(vip.address(), vip.nic()));
       }

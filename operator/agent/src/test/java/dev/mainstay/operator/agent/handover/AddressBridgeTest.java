@@ -22,4 +22,16 @@ class AddressBridgeTest {
     assertThat(AddressBridge.untilKeepalivedStarts(text))
         .containsExactly(new Lend(ip("192.0.2.101"), 5), new Announce(ip("192.0.2.101"), "eth1"));
   }
+
+  @Test
+  void firstNodeAnswersAlsoWithThePriorityThatLeavesRoomForARaise() {
+    AgentConfig text =
+        keepalived(
+                vrrp("192.0.2.100", "eth0", 170).rising(),
+                vrrp("192.0.2.101", "eth1", 254).rising())
+            .config();
+
+    assertThat(AddressBridge.untilKeepalivedStarts(text))
+        .containsExactly(new Lend(ip("192.0.2.101"), 5), new Announce(ip("192.0.2.101"), "eth1"));
+  }
 }

@@ -182,6 +182,13 @@ public record NodeConfig(
           true);
     }
 
+    /**
+     * Whether this is the highest priority that the operator gives to a node without the address.
+     */
+    public boolean isFirst() {
+      return priority >= (rises ? RAISED_PRIORITY - 1 : TOP_PRIORITY);
+    }
+
     private Vrrp withPeers(List<IpAddress> more) {
       List<IpAddress> all = Stream.concat(peers.stream(), more.stream()).distinct().toList();
       return new Vrrp(
