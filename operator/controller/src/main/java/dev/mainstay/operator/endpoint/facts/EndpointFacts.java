@@ -312,9 +312,15 @@ public record EndpointFacts(
     return nodes.values().stream().filter(node -> node.internalIp().isPresent()).count();
   }
 
-  /** Number of API servers that answer, as reported by the node that reaches most of them. */
+  /**
+   * Number of API servers that answer, as reported by the node that reaches most of them. For some
+   * seconds that node still counts one that has left.
+   */
   public int backendsUp() {
-    return reports().values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
+    int reported = reports().values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
+    return reported <= backends()
+        ? reported
+        : (int) (backends() - backendsDown().stream().filter(nodes::containsKey).count());
   }
 
   /**

@@ -120,6 +120,20 @@ class BackendHealthTest {
     assertThat(line.message()).contains(message);
   }
 
+  @Test
+  void serverOfARemovedNodeIsNotCounted() {
+    // Given: the load balancers still have cp-3
+    List<String> left = NODES.subList(0, 2);
+    left.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
+    seen.report("cp-1", report("200 200 200", "200 200 200"));
+
+    // When
+    ConditionResult line = BackendHealth.of(seen.build(), Plans.balancing(left), forbidden);
+
+    // Then
+    assertThat(line.reason()).isEqualTo(EndpointReason.ALL_ANSWER);
+  }
+
   private static NodeReport report(String a, String b) {
     var pair = Map.of("a", loadBalancer(a), "b", loadBalancer(b));
     return new NodeReport("cp-1", null, null, pair, null, null, false, null);
