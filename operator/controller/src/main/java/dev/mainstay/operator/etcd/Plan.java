@@ -63,9 +63,8 @@ record Plan(EtcdTopologyStatus status, List<FeaturePlan<?>> steps) {
       String message = "etcd is %s, was %s: %s".formatted(t.to(), t.from(), t.reason());
       events.record(t.to().compareTo(t.from()) < 0, topology, Conditions.reason(t.to()), message);
     }
-    EtcdTopologyStatus before = topology.getStatus();
     warnings(steps)
-        .filter(one -> before == null || !Warnings.has(before.warnings(), before.conditions(), one))
+        .filter(one -> !Warnings.has(topology.getStatus(), one))
         .forEach(
             one ->
                 events.warning(topology, EtcdReason.of(one.reason()).orElseThrow(), one.message()));

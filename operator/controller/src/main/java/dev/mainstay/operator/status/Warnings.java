@@ -1,6 +1,7 @@
 package dev.mainstay.operator.status;
 
 import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.Warning;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -64,13 +65,17 @@ public final class Warnings {
         c.lastTransitionTime());
   }
 
+  public static boolean has(@Nullable EtcdTopologyStatus status, Warning warning) {
+    return status != null && has(status.warnings(), status.conditions(), warning);
+  }
+
   /**
    * Whether a status has a warning with this reason and subject.
    *
    * @param listed null if version 0.5.0 wrote the status, or the CRD is that old. Then the first
    *     sentence of the message is searched in the conditions
    */
-  public static boolean has(
+  static boolean has(
       @Nullable List<Warning> listed, @Nullable List<Condition> conditions, Warning warning) {
     if (listed == null) {
       String sentence = warning.message().split("(?<=[.:]) ", 2)[0];

@@ -56,7 +56,7 @@ public final class NodeTexts {
    */
   private static boolean holderRises(ControlPlaneEndpointSpec spec, Vrrp vrrp) {
     return spec.failover().detectsPartialFailures()
-        && vrrp.peers().size() >= 2
+        && vrrp.hasWitnesses()
         && !spec.failover().preempt()
         && SpecValues.virtualIps(spec).stream()
             .noneMatch(vip -> vip.address().equals(vrrp.address()) && vip.preferredNode() != null);

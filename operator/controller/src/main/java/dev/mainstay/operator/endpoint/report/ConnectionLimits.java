@@ -14,11 +14,7 @@ record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
   /** While one HAProxy is replaced or has failed, the other one has to carry all. */
   ConditionResult faultTolerant(ConditionResult line) {
     return message(false)
-        .map(
-            text ->
-                line.truth() == ConditionStatus.TRUE
-                    ? limit(text)
-                    : new ConditionResult(line.truth(), line.reason(), line.message() + " " + text))
+        .map(text -> line.truth() == ConditionStatus.TRUE ? limit(text) : line.append(" " + text))
         .orElse(line);
   }
 

@@ -189,6 +189,11 @@ public record NodeConfig(
       return priority >= (rises ? RAISED_PRIORITY - 1 : TOP_PRIORITY);
     }
 
+    /** Of two nodes, neither has a majority that could say which one is broken. */
+    public boolean hasWitnesses() {
+      return peers.size() >= 2;
+    }
+
     private Vrrp withPeers(List<IpAddress> more) {
       List<IpAddress> all = Stream.concat(peers.stream(), more.stream()).distinct().toList();
       return new Vrrp(
@@ -362,9 +367,8 @@ public record NodeConfig(
     return !takes.isEmpty() || vrrp.stream().anyMatch(v -> v.preemptDelaySeconds().isPresent());
   }
 
-  /** Of two nodes, neither has a majority that could say which one is broken. */
   public boolean mayDemote(Vrrp instance) {
-    return detectsPartialFailures && instance.peers().size() >= 2;
+    return detectsPartialFailures && instance.hasWitnesses();
   }
 
   /** Whether keepalived moves the virtual IPs. */

@@ -2,7 +2,6 @@ package dev.mainstay.operator.etcd.repair.io;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
-import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus;
@@ -88,7 +87,7 @@ public final class RepairController {
                             before,
                             uids,
                             guard,
-                            warning -> has(topology.getStatus(), warning),
+                            warning -> Warnings.has(topology.getStatus(), warning),
                             callErrors.getOrDefault(name, "")))
                 .map(RepairPlanner::plan);
     RepairPlan plan =
@@ -104,10 +103,6 @@ public final class RepairController {
           plan.ended().forEach(repair -> end(name, repair));
           Optional.ofNullable(plan.call()).ifPresent(call -> send(name, call, decide.get()));
         });
-  }
-
-  private static boolean has(@Nullable EtcdTopologyStatus status, Warning warning) {
-    return status != null && Warnings.has(status.warnings(), status.conditions(), warning);
   }
 
   private static Warning disabled(EtcdTopologySpec spec) {
