@@ -318,9 +318,8 @@ public record EndpointFacts(
    */
   public int backendsUp() {
     int reported = reports().values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
-    return reported <= backends()
-        ? reported
-        : (int) (backends() - backendsDown().stream().filter(nodes::containsKey).count());
+    long down = backendsDown().stream().filter(nodes::containsKey).count();
+    return Math.min(reported, Math.clamp(backends() - down, 0, Integer.MAX_VALUE));
   }
 
   /**

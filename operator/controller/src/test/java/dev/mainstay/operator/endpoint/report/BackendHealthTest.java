@@ -121,6 +121,16 @@ class BackendHealthTest {
   }
 
   @Test
+  void serverOfARemovedNodeHidesNoneThatIsDown() {
+    // Given: the load balancers still have cp-3
+    NODES.subList(0, 2).forEach(node -> seen.node(node, ip("192.0.2.1"), false));
+    seen.report("cp-1", report("200 500 200", "200 500 200"));
+
+    // Then
+    assertThat(seen.build().backendsUp()).isEqualTo(1);
+  }
+
+  @Test
   void serverOfARemovedNodeIsNotCounted() {
     // Given: the load balancers still have cp-3
     List<String> left = NODES.subList(0, 2);
