@@ -262,6 +262,8 @@ class OperatorUpgradeE2E {
             OperatorUpgradeE2E::addresses,
             lines -> lines.size() == 1 && !lines.getFirst().contains(FOREVER));
 
+    assertThat(withWarnings()).contains("ControlPlaneEndpoint", "EtcdTopology");
+
     // When
     rollOut(previous.image(), OperatorUpgradeE2E::goBack);
 
@@ -274,6 +276,15 @@ class OperatorUpgradeE2E {
     assertThat(cluster.kubectl("get", "validatingadmissionpolicies").orThrow("get the policies"))
         .doesNotContain("mainstay-service-guard");
 
+    // Then no list of warnings is left, which the next upgrade would trust
+    var _ =
+        Waiting.untilSeen(
+            "no status has warnings",
+            LONG,
+            Duration.ofSeconds(2),
+            OperatorUpgradeE2E::withWarnings,
+            List::isEmpty);
+
     // Then the address has a lifetime only if that is renewed
     for (Instant end = Instant.now().plus(WATCH); Instant.now().isBefore(end); ) {
       assertThat(addresses())
@@ -284,6 +295,19 @@ class OperatorUpgradeE2E {
     // The first agent keeps the newer rules and renews its entry. Later entries do not expire.
     String entry = mainstay.virtualIp() + " . 6443 " + (previous.isFirst() ? "timeout" : "}");
     assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains(entry));
+  }
+
+  /** The kinds whose status has the list, even an empty one. */
+  private static List<String> withWarnings() {
+    String kinds = "controlplaneendpoints,etcdtopologies";
+    return cluster
+        .kubectl("get", previous.isFirst() ? kinds : kinds + ",addresspools", "--output=json")
+        .json("get Mainstay's resources")
+        .path("items")
+        .valueStream()
+        .filter(item -> item.path("status").has("warnings"))
+        .map(item -> item.path("kind").asText())
+        .toList();
   }
 
   private static void goBack() {
