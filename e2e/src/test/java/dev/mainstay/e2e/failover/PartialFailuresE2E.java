@@ -181,12 +181,24 @@ class PartialFailuresE2E {
     // Given
     var _ = failures.victim(PartialFault.DEAF_STANDBY);
     String holder = mainstay.holder().name();
+    failures.awaitRaised();
+    JsonNode moves = failures.status().at("/failover/total");
     var watch = AddressWatch.start(cluster, mainstay.virtualIp());
 
     // When
-    var _ = assertServedAndReported(PartialFault.DEAF_STANDBY);
+    LabNode victim = assertServedAndReported(PartialFault.DEAF_STANDBY);
+    PartialFault.repair(cluster, victim);
+    var _ =
+        Waiting.untilSeen(
+            "no node has a partial failure",
+            LONG,
+            PAUSE,
+            failures::status,
+            status -> reported(status).isEmpty());
 
     // Then
+    JsonNode history = failures.status().path("failover");
+    assertThat(history.path("total")).as("%s", history).isEqualTo(moves);
     AddressTimeline seen = watch.stop();
     assertThat(seen.changes())
         .as(seen.summary())

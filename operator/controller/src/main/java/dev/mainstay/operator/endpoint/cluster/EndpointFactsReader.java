@@ -13,6 +13,7 @@ import dev.mainstay.operator.endpoint.facts.Stopwatch;
 import dev.mainstay.operator.endpoint.observe.BackgroundLookups;
 import dev.mainstay.operator.endpoint.observe.EndpointObserver;
 import dev.mainstay.operator.endpoint.observe.EndpointView;
+import dev.mainstay.operator.endpoint.observe.FalseMoves;
 import dev.mainstay.operator.endpoint.observe.PeerTransitions;
 import dev.mainstay.operator.endpoint.plan.AllocationCheck;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
@@ -233,7 +234,9 @@ public final class EndpointFactsReader {
             probes.observer().self(),
             probes.peers().holders(name, now),
             endpoint.getSpec().routed() ? Map.of() : cluster.leases().holders(name, daemonSets)),
-        Stream.concat(view.transitions().stream(), probes.peers().of(name).stream()).toList(),
+        FalseMoves.without(
+            Stream.concat(view.transitions().stream(), probes.peers().of(name).stream()).toList(),
+            view.nodes()),
         FormerOwners.of(
             addresses,
             nodes,

@@ -180,6 +180,7 @@ final class WatchedEndpoint {
     Map<String, NodeObservation> nodes = new HashMap<>();
     pollers.values().forEach(p -> nodes.put(p.sight().node(), p.sight()));
     synchronized (transitions) {
+      transitions.removeAll(FalseMoves.ended(List.copyOf(transitions), nodes));
       return new EndpointView(
           addresses, nodes, List.copyOf(transitions), ports, refusedCertificates);
     }

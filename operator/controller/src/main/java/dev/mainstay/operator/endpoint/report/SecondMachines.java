@@ -80,15 +80,23 @@ final class SecondMachines {
     String second =
         node.map(
                 n ->
-                    ("node %1$s (%2$s) answers for it, too. Check the kubelet and the vip pod of"
-                            + " %1$s. If its address has not expired after 15 s, remove it there: ip"
-                            + " address flush to %3$s")
-                        .formatted(n.node(), mac, address))
+                    "node %s (%s) answers for it, too. %s"
+                        .formatted(n.node(), mac, remedy(snapshot, n, address)))
             .orElse(
                 ("the machine with hardware address %s answers for it, too. Remove the address"
                         + " there; the switch's MAC address table shows its port")
                     .formatted(mac));
     return Optional.of("Virtual IP %s is on node %s, but %s.".formatted(address, holder, second));
+  }
+
+  /** A node that hears no VRRP takes the address again when somebody removes it. */
+  private static String remedy(EndpointFacts snapshot, NodeObservation node, IpAddress address) {
+    return snapshot.view().partialFailures(snapshot.now()).contains(node.node())
+        ? "That node has a partial failure. Repair it, or power it off"
+        : ("Check that %1$s receives packets. If it does, check its kubelet and its vip pod, and"
+                + " if its address has not expired after 15 s, remove it there: ip address flush"
+                + " to %2$s")
+            .formatted(node.node(), address);
   }
 
   private static boolean has(NodeObservation node, String mac) {

@@ -132,6 +132,20 @@ class PartialFailureTest {
         .containsEntry("HolderUnique", "False SeveralHolders");
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, Check that cp-1 receives packets", "2, 'Repair it, or power it off.'"})
+  void adviceForASilentSecondHolderFitsADeafNode(int witnesses, String advice) {
+    // Given
+    var cluster = new ObservedCluster(3).holderThatHears("cp-2", "02:00:00:00:00:11");
+    List.of("cp-2", "cp-3").subList(0, witnesses).forEach(n -> cluster.says(n, "cp-1", DEAF));
+
+    // When
+    var status = cluster.dead("cp-1").status();
+
+    // Then
+    assertThat(ObservedCluster.condition(status, "HolderUnique").message()).contains(advice);
+  }
+
   @Test
   void eventComesOnceAlsoIfTheConditionsWereFalseBefore() {
     // Given
