@@ -54,7 +54,7 @@ public final class Applier {
       Clock clock,
       Provider.OfNode providers) {
     this.providers = providers;
-    this.nudges = new PodNudges(client, namespace, clock);
+    this.nudges = new PodNudges(client, clock);
     this.client = client;
     this.namespace = namespace;
     this.leases = new Leases(client, namespace, clock);

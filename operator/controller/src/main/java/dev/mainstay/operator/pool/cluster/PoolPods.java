@@ -2,6 +2,7 @@ package dev.mainstay.operator.pool.cluster;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.MirrorPods;
+import dev.mainstay.operator.kube.Nudge;
 import dev.mainstay.operator.kube.PodDryRuns;
 import dev.mainstay.operator.kube.ServerSideApply;
 import dev.mainstay.operator.pool.dataplane.OperandSettings;
@@ -19,9 +20,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -108,22 +106,7 @@ public final class PoolPods {
     boolean changed = !nodes.pool().config().equals(Optional.of(next));
     of(nodes.pool(), pods).stream()
         .filter(pod -> changed || due.contains(String.valueOf(pod.getSpec().getNodeName())))
-        .forEach(this::nudge);
-  }
-
-  private void nudge(Pod pod) {
-    try {
-      client
-          .resource(pod)
-          .patch(
-              PatchContext.of(PatchType.JSON_MERGE),
-              "{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}}}"
-                  .formatted(Labels.NUDGE, clock.instant()));
-    } catch (KubernetesClientException e) {
-      if (!MergePatch.isOutdated(e)) {
-        throw e;
-      }
-    }
+        .forEach(pod -> Nudge.send(client, pod, clock.instant()));
   }
 
   /** Applies the DaemonSet, or replaces one outdated pod. Returns Allow if there is none. */
