@@ -38,7 +38,8 @@ class PausedReaderTest extends FakeServersTestBase {
     String output =
         run(
             """
-            sed -i 's/:6443/:%d/; s/default-server check/& port 6443/; /server api /s/ check .*//' \
+            sed -i 's/ 6443$/ %d/' /etc/mainstay/servers/servers
+            sed -i '/servers.lua/s/"check /&port 6443 /; /server api /s/ check / /' \
               /etc/mainstay/lb/haproxy.cfg
             state() { code 9441 /backends; }
             kind=%s; servers $kind $kind $kind; load_balancer
