@@ -149,13 +149,21 @@ class CertificatesE2E {
 
     // Then
     Waiting.until(
+        "the status counts the server as down",
+        LONG,
+        PAUSE,
+        () -> {
+          use(open);
+          return "2/3".equals(mainstay.endpoint().getStatus().backends());
+        });
+    printTime("the status said so", began);
+    Waiting.until(
         "the server is avoided",
         LONG,
         PAUSE,
         () -> {
           use(open);
-          return !NewConnections.servers(mainstay).contains(node.name())
-              && "2/3".equals(mainstay.endpoint().getStatus().backends());
+          return !NewConnections.servers(mainstay).contains(node.name());
         });
     printTime("the server was avoided", began);
     new Events(cluster, "ControlPlaneEndpoint", "main")
