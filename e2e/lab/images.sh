@@ -177,6 +177,7 @@ case $1 in
     KUBERNETES_VERSION=$KUBERNETES_NEXT
     build_with_go mainstay/lab-etcd-next:dev etcd-next
     nodes next mainstay/lab-etcd-next:dev
+    build_with_go mainstay/lab-node:containerd-next containerd-next mainstay/lab-node:next
     ;;
   prometheus-operator)
     prometheus

@@ -19,7 +19,7 @@
 #   previous  chart and image of the previous version of Mainstay (for make e2e-all)
 #   kubernetes VERSION  nodes with another version; tests use them with MAINSTAY_KUBERNETES=VERSION
 #   kubernetes-previous  nodes with the previous minor version, which kubeadm can upgrade (for make e2e-all)
-#   kubernetes-next  nodes with a newer version, and the etcd that its kubeadm asks for (for make e2e-all)
+#   kubernetes-next  nodes with a newer version, the etcd that its kubeadm asks for, and containerd 2 (for make e2e-all)
 #   prometheus-operator  the Prometheus operator from its Go module, with Prometheus (for make e2e-all)
 #   release the files of make release, in e2e/target/lab/dist (for make e2e-all)
 #   vm      qemu with a Debian 13 (for make test-vm)

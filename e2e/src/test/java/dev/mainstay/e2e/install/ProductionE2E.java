@@ -75,7 +75,7 @@ class ProductionE2E {
         NewCluster.of(
             KubeadmCluster.named(NAME)
                 .workers(1)
-                .nodeImage("mainstay/lab-node:next")
+                .nodeImage("mainstay/lab-node:containerd-next")
                 .images(List.of(PrometheusOperator.IMAGE)));
     cluster = made.cluster();
     made.create();
@@ -119,6 +119,10 @@ class ProductionE2E {
         .contains(
             "/kube-apiserver:v1.37.",
             "/etcd:" + mainstay.etcd().at("/status/members/0/version").asText() + "-");
+    assertThat(
+            run("kubectl get nodes -o jsonpath='{..containerRuntimeVersion}'").strip().split(" "))
+        .hasSize(4)
+        .allMatch(runtime -> runtime.startsWith("containerd://2."));
   }
 
   @Test
