@@ -46,6 +46,7 @@ class ReleasedFormatsTest {
         new Sample("objects/status-with-repairs.json", "", EtcdTopologyStatus.class),
         new Sample("objects/backups-with-problem.json", "", BackupStatus.class),
         new Sample("objects/endpoint-status.json", "", ControlPlaneEndpointStatus.class),
+        new Sample("objects/status-with-warning.json", "", ControlPlaneEndpointStatus.class),
         new Sample("replica/targets.json", "", Targets.Saved.class),
         new Sample("replica/etcd.json", "/main", StateFile.Kept.class),
         new Sample("replica/cures.json", "", NoSpaceRecoveryNotes.Page.class),
