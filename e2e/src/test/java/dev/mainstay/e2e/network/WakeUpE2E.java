@@ -88,6 +88,7 @@ class WakeUpE2E {
   @BeforeEach
   void settle() {
     mainstay.awaitSettled(3, 1, LONG);
+    SharedCluster.awaitTrueHolder(mainstay);
     holder = mainstay.holder();
     backups = cluster.others(holder).stream().filter(LabNode::controlPlane).toList();
   }

@@ -43,8 +43,11 @@ public final class SharedCluster {
     return running;
   }
 
-  /** After a restart of the operator, a ready status may still name the former holder. */
-  private static void awaitTrueHolder(Mainstay running) {
+  /**
+   * After a restart of the operator, or the end of a partition, a ready status may still name the
+   * former holder.
+   */
+  public static void awaitTrueHolder(Mainstay running) {
     var _ =
         running.awaitEndpoint(
             "the status names the nodes whose kernels have the addresses",
