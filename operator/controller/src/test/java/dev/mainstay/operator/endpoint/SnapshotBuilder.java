@@ -123,6 +123,15 @@ public final class SnapshotBuilder {
     return this;
   }
 
+  /** A selected node whose kubelet does not report. */
+  public SnapshotBuilder notReadyNode(String name, IpAddress address) {
+    List<String> addresses = List.of(address.toString());
+    nodes.put(
+        name,
+        new Node(name, Map.of(), List.of(address), addresses, List.of(), false, false, false));
+    return this;
+  }
+
   /** A node that is not selected. */
   public SnapshotBuilder otherNode(String name, List<String> addresses, List<String> podRanges) {
     others.add(

@@ -313,13 +313,18 @@ public record EndpointFacts(
   }
 
   /**
-   * Number of API servers that answer, as reported by the node that reaches most of them. For some
-   * seconds that node still counts one that has left.
+   * Number of the selected nodes' API servers that answer, as reported by the node that reaches
+   * most of them. For some seconds that node still counts one that has left.
    */
   public int backendsUp() {
     int reported = reports().values().stream().mapToInt(NodeReport::backendsUp).max().orElse(0);
     long down = backendsDown().stream().filter(nodes::containsKey).count();
     return Math.min(reported, Math.clamp(backends() - down, 0, Integer.MAX_VALUE));
+  }
+
+  /** Whether a load balancer has an API server that answers, also that of a node that leaves. */
+  public boolean anyBackendUp() {
+    return reports().values().stream().anyMatch(report -> report.backendsUp() > 0);
   }
 
   /**

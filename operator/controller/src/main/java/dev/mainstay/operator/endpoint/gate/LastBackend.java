@@ -26,7 +26,7 @@ public final class LastBackend {
     // An older agent does not name the API servers that are down, so only named ones count. If no
     // API server answers, the change cannot make it worse and may repair it.
     if (leaving.isEmpty()
-        || snapshot.backendsUp() == 0
+        || !snapshot.anyBackendUp()
         || !Set.copyOf(snapshot.backendsDown()).containsAll(staying)) {
       return new Verdict.Allow();
     }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -21,17 +22,23 @@ import java.util.stream.Stream;
  * <p>A list reaches all load balancers at once, so no first pod would show that it is wrong.
  * Therefore it keeps one server that is up, until a server that stays has passed its checks.
  *
- * @param reports by node; only fresh ones
+ * @param reports by node; only fresh ones. Those of nodes that are not Ready count too: a kubelet
+ *     that uses its own API server fails with it
+ * @param ready whether a node's kubelet works, which delivers the list
  */
 public record ServerListUpdate(
-    ServerList stored, ServerList wanted, Map<String, NodeReport> reports) {
+    ServerList stored,
+    ServerList wanted,
+    Map<String, NodeReport> reports,
+    Predicate<String> ready) {
   /** {@code wanted}: empty if nothing is to be written. */
   public static ServerListUpdate of(EndpointFacts snapshot, ServerList wanted) {
-    Map<String, NodeReport> reports = snapshot.reports();
-    reports.keySet().removeIf(node -> !snapshot.ready(node));
     ServerList stored = ServerList.stored(snapshot.name(), snapshot.configMaps());
     return new ServerListUpdate(
-        isLeftOver(stored, wanted, snapshot.pods()) ? ServerList.NONE : stored, wanted, reports);
+        isLeftOver(stored, wanted, snapshot.pods()) ? ServerList.NONE : stored,
+        wanted,
+        snapshot.reports(),
+        snapshot::ready);
   }
 
   /** A rollback leaves the list behind, and the first pod of the next upgrade must not get it. */
@@ -78,12 +85,12 @@ public record ServerListUpdate(
     return report.loadBalancers().values().stream().filter(LoadBalancer::healthy);
   }
 
-  /** As {@link Reminders#late}: the nodes with a load balancer that lacks the stored list. */
+  /** As {@link Reminders#late}: the Ready nodes with a load balancer that lacks the stored list. */
   public Map<String, String> late() {
     Map<String, String> late = new TreeMap<>();
     reports.forEach(
         (node, report) -> {
-          if (!healthy(report).allMatch(stored::isUsedBy)) {
+          if (ready.test(node) && !healthy(report).allMatch(stored::isUsedBy)) {
             late.put(node, stored.id());
           }
         });

@@ -62,7 +62,7 @@ public record ServiceWish(
   }
 
   private static boolean answers(EndpointFacts snapshot, IpAddress address) {
-    if (!snapshot.isConfigured(address) || snapshot.backendsUp() == 0) {
+    if (!snapshot.isConfigured(address) || !snapshot.anyBackendUp()) {
       return false;
     }
     if (snapshot.spec().routed()) {

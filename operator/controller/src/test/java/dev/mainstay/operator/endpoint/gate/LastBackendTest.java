@@ -28,16 +28,16 @@ class LastBackendTest {
       delimiter = '|',
       textBlock =
           """
-          cp-1 cp-2 cp-3      | cp-1:cp-1 cp-2 cp-3            | Allow
-          cp-2 cp-3           | cp-1:                          | Allow
-          cp-2 cp-3           | cp-1:cp-2                      | Allow
-          cp-2 cp-3           | cp-1:cp-2 cp-3                 | Hold
+          cp-1 cp-2 cp-3      | cp-3:cp-1 cp-2 cp-3            | Allow
+          cp-2 cp-3           | cp-3:                          | Allow
+          cp-2 cp-3           | cp-3:cp-2                      | Allow
+          cp-2 cp-3           | cp-3:cp-2 cp-3                 | Hold
           # nobody answers: nothing is lost, and a change may be what repairs it
-          cp-2 cp-3           | cp-1:cp-1 cp-2 cp-3            | Allow
+          cp-2 cp-3           | cp-3:cp-1 cp-2 cp-3            | Allow
           # one that sees more of them is believed
-          cp-2 cp-3           | cp-1:cp-2 cp-3,cp-2:cp-2       | Allow
+          cp-2 cp-3           | cp-3:cp-2 cp-3,cp-2:cp-2       | Allow
           # a newcomer that no HAProxy knows yet is not known as down
-          cp-3 cp-4           | cp-1:cp-3                      | Allow
+          cp-3 cp-4           | cp-3:cp-3                      | Allow
           # nobody tells
           cp-2 cp-3           | ''                             | Allow
           """)
@@ -49,7 +49,7 @@ class LastBackendTest {
     EndpointPlan plan = Plans.balancing(Words.of(staying));
 
     // When
-    Verdict verdict = LastBackend.mayLeave(snapshot(down).configMap(stored).build(), plan);
+    Verdict verdict = LastBackend.mayLeave(snapshot(staying, down).configMap(stored).build(), plan);
 
     // Then
     assertThat(verdict.getClass().getSimpleName()).isEqualTo(expected);
@@ -61,9 +61,9 @@ class LastBackendTest {
     }
   }
 
-  private static SnapshotBuilder snapshot(String down) {
+  private static SnapshotBuilder snapshot(String staying, String down) {
     var snapshot = new SnapshotBuilder(Specs.with(""));
-    List.of("cp-1", "cp-2", "cp-3").forEach(node -> snapshot.node(node, ip("192.0.2.1"), false));
+    Words.of(staying).forEach(node -> snapshot.node(node, ip("192.0.2.1"), false));
     for (String entry : down.isEmpty() ? new String[0] : down.split(",", -1)) {
       List<String> away = Words.of(entry.substring(entry.indexOf(':') + 1));
       var twin = new LoadBalancer(true, 3 - away.size(), "h", true, Map.of(), away);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.Plans;
+import dev.mainstay.operator.endpoint.SnapshotBuilder;
+import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
@@ -58,7 +60,10 @@ class ServerListUpdateTest {
     var twin = new LoadBalancer(true, up, "cfg" + list(used).id(), true, Map.of(), Words.of(down));
     var update =
         new ServerListUpdate(
-            list(stored), list(wanted), Map.of("a", EndpointSamples.report("", Map.of("a", twin))));
+            list(stored),
+            list(wanted),
+            Map.of("a", EndpointSamples.report("", Map.of("a", twin))),
+            _ -> true);
 
     // When
     Optional<RolloutStep> step = update.write();
@@ -71,11 +76,34 @@ class ServerListUpdateTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"a1 b2 c3, b c, ''", "a1 b2 c3, c, b2 c3", "a1 b2, b, ''"})
+  void nodesThatAreNotReadyTellWhatIsUpAndAreNotWaitedFor(
+      String used, String down, String written) {
+    // Given: node a has left, and the kubelets of the others have failed with their API servers
+    int up = Words.of(used).size() - Words.of(down).size();
+    var twin = new LoadBalancer(true, up, "cfg" + list(used).id(), true, Map.of(), Words.of(down));
+    var snapshot =
+        new SnapshotBuilder(Specs.with(""))
+            .notReadyNode("b", ip("192.0.2.2"))
+            .notReadyNode("c", ip("192.0.2.3"))
+            .report("b", EndpointSamples.report("", Map.of("a", twin)))
+            .pod(podWith("servers"))
+            .configMap(configMap("a1 b2 c3"));
+
+    // When
+    var update = ServerListUpdate.of(snapshot.build(), list("b2 c3"));
+
+    // Then
+    assertThat(update.write().map(write -> ((WriteServers) write).list()))
+        .isEqualTo(Optional.of(list(written)).filter(_ -> !written.isEmpty()));
+    assertThat(update.late()).isEmpty();
+  }
+
+  @ParameterizedTest
   @CsvSource({"'', '', 2", "192.0.2.2, 192.0.2.9, 0", "6443, 99999, 0", "end, '', 0"})
   void editedListCountsAsMissing(String before, String after, int servers) {
     // Given
-    ConfigMap stored =
-        list("a1 b2").configMap(Plans.settings("image", Map.of(), Set.of(), Layout.KUBEADM));
+    ConfigMap stored = configMap("a1 b2");
     stored.setData(Map.of("servers", stored.getData().get("servers").replace(before, after)));
 
     // When
@@ -88,19 +116,23 @@ class ServerListUpdateTest {
   @ParameterizedTest
   @CsvSource({"a1, config, true", "a1, servers, false", "c3, config, false"})
   void listThatNoPodFollowsIsReplacedAtOnce(String stored, String volume, boolean replaced) {
-    // Given
-    Pod pod =
-        new PodBuilder()
-            .withNewSpec()
-            .addNewVolume()
-            .withName(volume)
-            .endVolume()
-            .endSpec()
-            .build();
-
     // When, then
-    assertThat(ServerListUpdate.isLeftOver(list(stored), list("c3"), List.of(pod)))
+    assertThat(ServerListUpdate.isLeftOver(list(stored), list("c3"), List.of(podWith(volume))))
         .isEqualTo(replaced);
+  }
+
+  private static Pod podWith(String volume) {
+    return new PodBuilder()
+        .withNewSpec()
+        .addNewVolume()
+        .withName(volume)
+        .endVolume()
+        .endSpec()
+        .build();
+  }
+
+  private static ConfigMap configMap(String servers) {
+    return list(servers).configMap(Plans.settings("image", Map.of(), Set.of(), Layout.KUBEADM));
   }
 
   private static ServerList list(String servers) {

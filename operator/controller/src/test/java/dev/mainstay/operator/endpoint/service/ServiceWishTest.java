@@ -3,12 +3,16 @@ package dev.mainstay.operator.endpoint.service;
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.operator.endpoint.EndpointSamples;
 import dev.mainstay.operator.endpoint.SnapshotBuilder;
 import dev.mainstay.operator.endpoint.Specs;
+import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
+import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +43,26 @@ class ServiceWishTest {
     assertThat(wish.virtualIp().text()).isEqualTo("192.0.2.101:8443");
     assertThat(wish.answers()).isFalse();
     assertThat(wish.apiServers().text()).isEqualTo("192.0.2.11:6443");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, cp-2, true", "0, cp-1 cp-2, false"})
+  void addressAnswersThroughTheApiServerOfANodeThatLeaves(int up, String down, boolean answers) {
+    // Given: cp-1 is no longer selected
+    var twin = new LoadBalancer(true, up, "h", true, Map.of(), Words.of(down));
+    EndpointFacts leaving =
+        new SnapshotBuilder(Specs.of("virtualIPs: [{address: 192.0.2.100}]"))
+            .node("cp-2", ip("192.0.2.12"), false)
+            .written("cp-2", "# mainstay instance address=192.0.2.100/32 interface=eth0\n")
+            .report("cp-2", EndpointSamples.report("cp-2", Map.of("lb-a", twin)))
+            .answer(ip("192.0.2.100"), new AddressView("cp-2", true, SnapshotBuilder.NOW, null))
+            .build();
+
+    // When
+    ServiceWish wish = ServiceWish.of(leaving, Family.IPV4, false, leaving.name(), 6443);
+
+    // Then
+    assertThat(wish.answers()).isEqualTo(answers);
   }
 
   @ParameterizedTest
