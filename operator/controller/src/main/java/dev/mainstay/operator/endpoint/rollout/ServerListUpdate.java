@@ -60,9 +60,12 @@ public record ServerListUpdate(
       return wanted;
     }
     if (up.isEmpty()) {
-      // The stored list may be on its way. Otherwise no server answers, and nothing is lost.
-      boolean unknown = loadBalancers().noneMatch(stored::isUsedBy);
-      return unknown && loadBalancers().anyMatch(one -> one.backendsUp() > 0) ? stored : wanted;
+      // The stored list may be on its way, or nobody reports. Otherwise no server answers, and
+      // nothing is lost.
+      boolean onItsWay =
+          loadBalancers().noneMatch(stored::isUsedBy)
+              && loadBalancers().anyMatch(one -> one.backendsUp() > 0);
+      return onItsWay || loadBalancers().findAny().isEmpty() ? stored : wanted;
     }
     Backend kept = up.getFirst();
     return new ServerList(

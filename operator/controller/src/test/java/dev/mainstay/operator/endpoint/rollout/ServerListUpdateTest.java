@@ -100,6 +100,16 @@ class ServerListUpdateTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"b2, false", "a1 b2 c3, true"})
+  void withoutReportsAServerCanJoinButNotLeave(String wanted, boolean written) {
+    // When
+    var update = new ServerListUpdate(list("a1 b2"), list(wanted), Map.of(), _ -> true);
+
+    // Then
+    assertThat(update.write().isPresent()).isEqualTo(written);
+  }
+
+  @ParameterizedTest
   @CsvSource({"'', '', 2", "192.0.2.2, 192.0.2.9, 0", "6443, 99999, 0", "end, '', 0"})
   void editedListCountsAsMissing(String before, String after, int servers) {
     // Given
