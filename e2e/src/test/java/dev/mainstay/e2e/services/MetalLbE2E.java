@@ -8,6 +8,7 @@ import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
+import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.Parallel;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
@@ -99,7 +100,9 @@ class MetalLbE2E {
     clients.forEach(
         (served, client) -> {
           assertThat(client.awaitQuiet(Duration.ofSeconds(2), LONG)).as(served.name()).isTrue();
-          System.out.println("Service " + served.name() + ": " + client.stop().summary());
+          OutageReport seen = client.stop();
+          System.out.println("Service " + served.name() + ": " + seen.summary());
+          seen.failures().forEach(failure -> System.out.println("  " + failure));
           assertThat(cluster.kernelHolders(served.probe().address(), cluster.nodes()))
               .as(served.name())
               .hasSize(1);
