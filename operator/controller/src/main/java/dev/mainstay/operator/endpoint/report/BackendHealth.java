@@ -109,7 +109,7 @@ final class BackendHealth {
     }
     return new ConditionResult(
         ConditionStatus.FALSE,
-        up == 0 ? EndpointReason.NONE_ANSWERS : EndpointReason.SOME_DO_NOT_ANSWER,
+        snapshot.anyBackendUp() ? EndpointReason.SOME_DO_NOT_ANSWER : EndpointReason.NONE_ANSWERS,
         "%d of %d API servers answer the health check GET %s%s."
             .formatted(
                 up, snapshot.backends(), path, away(plan, Set.copyOf(snapshot.backendsDown()))));

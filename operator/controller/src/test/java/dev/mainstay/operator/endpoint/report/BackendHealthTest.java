@@ -130,6 +130,21 @@ class BackendHealthTest {
     assertThat(seen.build().backendsUp()).isEqualTo(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({"500 500 200, SOME_DO_NOT_ANSWER", "500 500 500, NONE_ANSWERS"})
+  void serverThatIsKeptForItsClientsStillAnswers(String codes, EndpointReason reason) {
+    // Given: cp-3 is no longer selected
+    List<String> left = NODES.subList(0, 2);
+    left.forEach(node -> seen.node(node, ip("192.0.2.1"), false));
+    seen.report("cp-1", report(codes, codes));
+
+    // When
+    ConditionResult line = BackendHealth.of(seen.build(), Plans.balancing(left), forbidden);
+
+    // Then
+    assertThat(line.reason()).isEqualTo(reason);
+  }
+
   @Test
   void serverOfARemovedNodeIsNotCounted() {
     // Given: the load balancers still have cp-3
