@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Six connections of client-go through the virtual IP, with 30 writes a second in all. No write is
@@ -76,14 +77,26 @@ public final class WriteLoad implements AutoCloseable {
 
   private void connect(IntFunction<RealClients.Connection> open) {
     connections = IntStream.range(0, CONNECTIONS).mapToObj(i -> open.apply(i).client()).toList();
+    boolean first = writers.isEmpty();
     for (int i = 0; i < CONNECTIONS; i++) {
-      // Writes to one object would conflict, and wait for each other.
-      String configMap = "load-" + i;
       Api api = connections.get(i).api();
-      api.create("configmaps", "{\"metadata\":{\"name\":\"" + configMap + "\"}}");
-      writers.add(new Writer(api, configMap, pace, timeout));
+      List<String> names = configMaps(i);
+      if (first) {
+        names.forEach(n -> api.create("configmaps", "{\"metadata\":{\"name\":\"" + n + "\"}}"));
+      }
+      writers.add(new Writer(api, names, pace, timeout));
     }
     awaitWorking();
+  }
+
+  /**
+   * One for each write that can be in flight. The API server repeats overlapping patches of one
+   * object until each has won. After a stall, that work alone would make later writes fail.
+   */
+  private List<String> configMaps(int connection) {
+    return LongStream.rangeClosed(0, timeout.dividedBy(pace))
+        .mapToObj(i -> "load-" + connection + "-" + i)
+        .toList();
   }
 
   /** Waits until a further write has succeeded on each connection, for at most two minutes. */

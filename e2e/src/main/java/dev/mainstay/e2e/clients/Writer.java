@@ -11,27 +11,30 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Changes a ConfigMap at a fixed pace. It does not wait for earlier requests, so their timeouts are
- * not part of a gap.
+ * Changes a ConfigMap at a fixed pace, or several in turn. It does not wait for earlier requests,
+ * so their timeouts are not part of a gap.
  */
 public final class Writer extends Client {
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
   private final Queue<CompletableFuture<Write>> writes = new ConcurrentLinkedQueue<>();
+  private final AtomicInteger turns = new AtomicInteger();
 
   Writer(Api api, String configMap, Duration pace) {
-    this(api, configMap, pace, Api.TIMEOUT);
+    this(api, List.of(configMap), pace, Api.TIMEOUT);
   }
 
-  Writer(Api api, String configMap, Duration pace, Duration timeout) {
+  Writer(Api api, List<String> configMaps, Duration pace, Duration timeout) {
     var _ =
         timer.scheduleWithFixedDelay(
-            () -> write(api, configMap, timeout), 0, pace.toMillis(), TimeUnit.MILLISECONDS);
+            () -> write(api, configMaps, timeout), 0, pace.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  private void write(Api api, String configMap, Duration timeout) {
+  private void write(Api api, List<String> configMaps, Duration timeout) {
+    String configMap = configMaps.get(turns.getAndIncrement() % configMaps.size());
     Instant sent = Instant.now();
     String change = "{\"data\":{\"value\":\"%d\"}}".formatted(System.nanoTime());
     writes.add(
@@ -40,7 +43,7 @@ public final class Writer extends Client {
             // The request's own timeout ends with the head of the answer.
             .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
             .exceptionally(Throwable::toString)
-            .thenApply(failure -> new Write(configMap, sent, Instant.now(), failure)));
+            .thenApply(failure -> new Write(configMaps.getFirst(), sent, Instant.now(), failure)));
   }
 
   /** Returns the failure, or an empty text. */
