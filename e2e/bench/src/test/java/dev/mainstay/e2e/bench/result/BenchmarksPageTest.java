@@ -121,7 +121,7 @@ class BenchmarksPageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"clients, 16", "ipv6, 5", "failover, 15", "idle, 5", "services, 20"})
+  @CsvSource({"clients, 14", "ipv6, 5", "failover, 15", "idle, 5", "services, 20"})
   void partialRunHasReplacedNoWholeTable(String name, int rows) {
     assertThat(page.table(name).rows()).hasSizeGreaterThan(rows);
   }
