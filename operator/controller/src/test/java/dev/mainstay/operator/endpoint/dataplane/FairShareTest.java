@@ -3,6 +3,10 @@ package dev.mainstay.operator.endpoint.dataplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,7 +88,11 @@ class FairShareTest extends FakeServersTestBase {
   private String runLimited(String script) throws IOException {
     String logged =
         "load_balancer() { lb-entrypoint.sh >/check/$MAINSTAY_HEALTH_PORT.log 2>/dev/null & }\n";
-    return runWith(
-        "load-balancer", FUNCTIONS + logged + script, "--sysctl=net.ipv6.conf.lo.disable_ipv6=0");
+    List<String> options = new ArrayList<>(List.of("--sysctl=net.ipv6.conf.lo.disable_ipv6=0"));
+    // As kernel-setup.sh does on a node. Otherwise a listener that pauses resets what waits for it.
+    if (Files.exists(Path.of("/proc/sys/net/ipv4/tcp_migrate_req"))) {
+      options.add("--sysctl=net.ipv4.tcp_migrate_req=1");
+    }
+    return runWith("load-balancer", FUNCTIONS + logged + script, options.toArray(String[]::new));
   }
 }
