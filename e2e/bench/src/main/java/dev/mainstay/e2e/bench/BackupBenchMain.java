@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** Measures exports, backups and restores with databases of 100 MB and 1 GB. */
 public final class BackupBenchMain {
   private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final int RUNS = 3;
 
   /** Writes one megabyte for each number from $1 to $2. */
   private static final String FILL =
@@ -88,7 +89,7 @@ public final class BackupBenchMain {
     List<BackupSection.Row> rows = new ArrayList<>();
     for (int megabytes : List.of(100, 1000)) {
       fill(megabytes);
-      rows.add(megabytes == 100 ? measure(backups, 5) : measure(3, 1));
+      rows.add(measure(megabytes == 100 ? backups : RUNS));
       System.out.println(files.report(List.of(BackupSection.table(rows, Machine.now()))));
     }
   }
@@ -121,7 +122,7 @@ public final class BackupBenchMain {
         .at("/0/Status");
   }
 
-  private BackupSection.Row measure(int count, int restores) {
+  private BackupSection.Row measure(int count) {
     LabNode any = cluster.nodes().getFirst();
     long term = member(any).path("raftTerm").asLong();
     List<Backup> backups = new ArrayList<>();
@@ -136,11 +137,7 @@ public final class BackupBenchMain {
     long elections = member(any).path("raftTerm").asLong() - term;
     long memory = memoryMiB();
     return new BackupSection.Row(
-        backups,
-        memory,
-        failed,
-        elections,
-        Stream.generate(this::restore).limit(restores).toList());
+        backups, memory, failed, elections, Stream.generate(this::restore).limit(RUNS).toList());
   }
 
   private BackupSection.Restore restore() {
