@@ -14,8 +14,8 @@ interface Balancer {
   /** Makes a Service ask this balancer for {@link #address}. */
   WebService served(WebService service);
 
-  /** Waits until the standby would take the address from the holder. */
-  void awaitStandby(LabNode holder, LabNode standby);
+  /** Waits until the node has the address, or would take it from the holder. */
+  void awaitCandidate(LabNode node);
 
   /** Ends its pods, if there are any. */
   void remove();

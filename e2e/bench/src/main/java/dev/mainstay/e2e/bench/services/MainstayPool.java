@@ -27,16 +27,15 @@ record MainstayPool(Pools pools) implements Balancer {
   }
 
   @Override
-  public void awaitStandby(LabNode holder, LabNode standby) {
+  public void awaitCandidate(LabNode node) {
     var _ =
         pools.awaitAddress(
             NAME,
             address(),
-            "is on " + holder.name() + " with the backup " + standby.name(),
+            "has " + node.name() + " as its holder or as a backup",
             a ->
-                holder.name().equals(a.holder())
-                    && a.backups() != null
-                    && a.backups().contains(standby.name()));
+                node.name().equals(a.holder())
+                    || (a.backups() != null && a.backups().contains(node.name())));
   }
 
   /** Waits until exactly this many addresses are in use, and each has a holder. */

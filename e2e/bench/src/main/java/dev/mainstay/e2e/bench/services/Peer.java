@@ -105,12 +105,12 @@ record Peer(
   }
 
   @Override
-  public void awaitStandby(LabNode holder, LabNode standby) {
+  public void awaitCandidate(LabNode node) {
     Waiting.until(
-        health + " answers on " + standby.name(),
+        health + " answers on " + node.name(),
         LIMIT,
         Duration.ofSeconds(1),
-        () -> cluster.exec(standby, "curl", "-sf", "-m", "2", health).exitCode() == 0);
+        () -> cluster.exec(node, "curl", "-sf", "-m", "2", health).exitCode() == 0);
   }
 
   @Override

@@ -119,8 +119,9 @@ record PowerLoss(KubeadmCluster cluster, List<LabNode> workers) {
   private void awaitBothWorkers(Balancer balancer, ServiceProbe client, int nodePort) {
     // The status of a pod may be from before the fault. An answer on its node port is not.
     workers.forEach(worker -> new ServiceProbe(worker.address(), nodePort).awaitAnswer());
-    LabNode holder = cluster.node(client.awaitAnswer());
-    workers.stream().filter(w -> !w.equals(holder)).forEach(w -> balancer.awaitStandby(holder, w));
+    // Who answers first need not stay the holder: the client's ARP entry may be from the last row.
+    var _ = client.awaitAnswer();
+    workers.forEach(balancer::awaitCandidate);
   }
 
   private long withoutApi(LongSupplier run) {
