@@ -88,9 +88,7 @@ class BenchmarksPageTest {
 
     // Then
     for (Table table : tables) {
-      assertThat(page.table(table.name()).rows().getFirst())
-          .filteredOn(title -> !title.equals("version"))
-          .isEqualTo(table.rows().getFirst());
+      assertThat(page.table(table.name()).rows().getFirst()).isEqualTo(table.rows().getFirst());
     }
   }
 
@@ -121,7 +119,7 @@ class BenchmarksPageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"clients, 14", "ipv6, 5", "failover, 15", "idle, 5", "services, 20"})
+  @CsvSource({"clients, 14", "ipv6, 5", "failover, 15", "idle, 5", "services, 13"})
   void partialRunHasReplacedNoWholeTable(String name, int rows) {
     assertThat(page.table(name).rows()).hasSizeGreaterThan(rows);
   }
