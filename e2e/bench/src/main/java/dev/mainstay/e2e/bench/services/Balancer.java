@@ -1,7 +1,9 @@
 package dev.mainstay.e2e.bench.services;
 
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.services.ServiceProbe;
 import dev.mainstay.e2e.services.WebService;
+import java.util.List;
 
 /** Gives Services their addresses. One is installed at a time. */
 interface Balancer {
@@ -14,8 +16,8 @@ interface Balancer {
   /** Makes a Service ask this balancer for {@link #address}. */
   WebService served(WebService service);
 
-  /** Waits until the node has the address, or would take it from the holder. */
-  void awaitCandidate(LabNode node);
+  /** Waits until each of the workers that does not answer the client would take the address. */
+  void awaitStandby(List<LabNode> workers, ServiceProbe client);
 
   /** Ends its pods, if there are any. */
   void remove();

@@ -2,7 +2,9 @@ package dev.mainstay.e2e.bench.services;
 
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.services.Pools;
+import dev.mainstay.e2e.services.ServiceProbe;
 import dev.mainstay.e2e.services.WebService;
+import java.util.List;
 
 /** An AddressPool of the largest size on all nodes, with the default settings. */
 record MainstayPool(Pools pools) implements Balancer {
@@ -27,15 +29,23 @@ record MainstayPool(Pools pools) implements Balancer {
   }
 
   @Override
-  public void awaitCandidate(LabNode node) {
+  public void awaitStandby(List<LabNode> workers, ServiceProbe client) {
+    // The status may be from before the fault, and the client's ARP entry from the last row. So
+    // both are read anew at each try, until they agree.
     var _ =
         pools.awaitAddress(
             NAME,
             address(),
-            "has " + node.name() + " as its holder or as a backup",
+            "is on the worker that answers, with the other as a backup",
             a ->
-                node.name().equals(a.holder())
-                    || (a.backups() != null && a.backups().contains(node.name())));
+                client.get().equals(a.holder())
+                    && a.backups() != null
+                    && a.backups()
+                        .containsAll(
+                            workers.stream()
+                                .map(LabNode::name)
+                                .filter(name -> !name.equals(a.holder()))
+                                .toList()));
   }
 
   /** Waits until exactly this many addresses are in use, and each has a holder. */

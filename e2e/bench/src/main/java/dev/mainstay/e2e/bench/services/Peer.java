@@ -6,6 +6,7 @@ import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.peers.KubeVip;
 import dev.mainstay.e2e.peers.MetalLb;
+import dev.mainstay.e2e.services.ServiceProbe;
 import dev.mainstay.e2e.services.WebService;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,12 @@ record Peer(
   }
 
   @Override
-  public void awaitCandidate(LabNode node) {
+  public void awaitStandby(List<LabNode> workers, ServiceProbe client) {
+    var _ = client.awaitAnswer();
+    workers.forEach(this::awaitHealthy);
+  }
+
+  private void awaitHealthy(LabNode node) {
     Waiting.until(
         health + " answers on " + node.name(),
         LIMIT,

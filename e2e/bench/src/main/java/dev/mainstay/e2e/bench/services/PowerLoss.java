@@ -119,9 +119,7 @@ record PowerLoss(KubeadmCluster cluster, List<LabNode> workers) {
   private void awaitBothWorkers(Balancer balancer, ServiceProbe client, int nodePort) {
     // The status of a pod may be from before the fault. An answer on its node port is not.
     workers.forEach(worker -> new ServiceProbe(worker.address(), nodePort).awaitAnswer());
-    // Who answers first need not stay the holder: the client's ARP entry may be from the last row.
-    var _ = client.awaitAnswer();
-    workers.forEach(balancer::awaitCandidate);
+    balancer.awaitStandby(workers, client);
   }
 
   private long withoutApi(LongSupplier run) {
