@@ -54,9 +54,10 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <jagged.version>1.0.0</jagged.version>
     <jte.version>3.2.5</jte.version>
-    <errorprone.version>2.50.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.35.0</google-java-format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <!-- Spotless cannot run 1.37, and version 2 would lay out the lambdas of every fifth file anew. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -260,15 +261,15 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -280,12 +281,12 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>4.1.0</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>io.fabric8</groupId>
@@ -302,7 +303,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <goals>
@@ -314,6 +315,10 @@
                   <version>[25,)</version>
                   <message>Mainstay needs JDK 25 or newer. `make test` finds or provides one; for ./mvnw set JAVA_HOME.</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Mainstay needs Maven 3.10 or newer. Run ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
               </rules>
             </configuration>
           </execution>
@@ -329,7 +334,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC ${test.jit}</argLine>
           <forkedProcessTimeoutInSeconds>3000</forkedProcessTimeoutInSeconds>
@@ -342,7 +347,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

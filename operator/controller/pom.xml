@@ -129,7 +129,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
           <liteOnly>true</liteOnly>
           <plugins>
             <plugin kind="binary-maven">

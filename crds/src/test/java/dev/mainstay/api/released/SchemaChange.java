@@ -37,7 +37,7 @@ record SchemaChange(Schema released, Schema current) {
         breaks.add("%s: %s was %s and is %s".formatted(path, keyword, show(was), show(now)));
       }
     }
-    return breaks;
+    return List.copyOf(breaks);
   }
 
   private boolean isHarmless(String path, String keyword, JsonNode was, JsonNode now) {

@@ -140,7 +140,7 @@ record BenchOptions(
     for (String part : text.split(",", -1)) {
       rows.addAll(named(source, part.strip(), offered));
     }
-    return rows;
+    return Set.copyOf(rows);
   }
 
   private static Map<RowKey, Integer> runs(

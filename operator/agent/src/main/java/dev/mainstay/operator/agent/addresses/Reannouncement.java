@@ -40,6 +40,6 @@ public final class Reannouncement {
         actions.add(new Announce(vip.address(), vip.nic()));
       }
     }
-    return actions;
+    return List.copyOf(actions);
   }
 }

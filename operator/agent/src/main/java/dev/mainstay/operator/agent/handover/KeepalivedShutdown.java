@@ -38,6 +38,6 @@ public final class KeepalivedShutdown {
     actions.add(new Log("keepalived does not stop: killing it"));
     actions.addAll(Action.kill(snapshot.keepalived()));
     actions.add(new Remove(new Leftovers(snapshot.active().vips(), label), "keepalived is killed"));
-    return actions;
+    return List.copyOf(actions);
   }
 }

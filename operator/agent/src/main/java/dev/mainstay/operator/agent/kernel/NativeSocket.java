@@ -60,6 +60,7 @@ final class NativeSocket implements AutoCloseable {
   private final int descriptor;
 
   /** For the thread that opens it. */
+  @SuppressWarnings("MustBeClosedChecker") // close() closes the arena
   NativeSocket(int family, int protocol) throws IOException {
     this(family, protocol, Arena.ofConfined());
   }

@@ -99,6 +99,7 @@ public final class Routing {
         && known.contains(address(after(Netlink.HEADER, event)));
   }
 
+  @SuppressWarnings("MustBeClosedChecker") // the socket closes its arena
   private static NativeSocket subscribe() throws IOException {
     var socket = new NativeSocket(NativeSocket.AF_NETLINK, NETLINK_ROUTE, Arena.ofShared());
     try {

@@ -66,7 +66,7 @@ final class NeighbourQuestions {
         }
         answers.put(question.getKey(), macs(output));
       }
-      return answers;
+      return Map.copyOf(answers);
     } catch (IOException e) {
       return Map.of(); // as if nobody had answered
     } catch (InterruptedException e) {

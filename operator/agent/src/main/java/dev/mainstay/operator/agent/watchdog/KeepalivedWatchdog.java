@@ -138,7 +138,7 @@ public final class KeepalivedWatchdog {
       actions.add(new Log(reason + ": killing it"));
       actions.addAll(Action.kill(snapshot.keepalived()));
     }
-    return actions;
+    return List.copyOf(actions);
   }
 
   private String diagnose(NodeSnapshot snapshot, List<Action> actions) {

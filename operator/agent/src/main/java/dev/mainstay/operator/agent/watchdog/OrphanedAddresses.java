@@ -101,7 +101,7 @@ final class OrphanedAddresses {
       }
     }
     actions.add(renewal);
-    return actions;
+    return List.copyOf(actions);
   }
 
   /** keepalived can remove the address later only if it has keepalived's label. */

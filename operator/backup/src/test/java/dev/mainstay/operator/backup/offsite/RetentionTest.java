@@ -89,7 +89,12 @@ class RetentionTest {
         && backups.stream()
             .allMatch(
                 backup ->
-                    versions.stream().anyMatch(v -> v.compareTo(time) * v.compareTo(backup) <= 0));
+                    versions.stream()
+                        .anyMatch(
+                            v ->
+                                Integer.signum(v.compareTo(time))
+                                        * Integer.signum(v.compareTo(backup))
+                                    <= 0));
   }
 
   private static ObjectName any(Random random) {

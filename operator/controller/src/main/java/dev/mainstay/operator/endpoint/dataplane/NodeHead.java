@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.config.NodeConfig.Ports;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -46,6 +47,6 @@ public final class NodeHead {
     Set<Family> families = EnumSet.of(Family.IPV4);
     plan.instances().forEach(instance -> families.add(instance.address().family()));
     plan.backends().forEach(backend -> families.add(backend.address().family()));
-    return families;
+    return Collections.unmodifiableSet(families);
   }
 }

@@ -26,6 +26,6 @@ public final class GuardLines {
       lines.add(
           "%s has waited since %s: %s".formatted(drain.node(), drain.since(), drain.message()));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 }

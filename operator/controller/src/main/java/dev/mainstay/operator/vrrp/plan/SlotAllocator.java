@@ -37,7 +37,7 @@ public record SlotAllocator(
    */
   public Set<Integer> portsToTry() {
     if (own.filter(a -> !a.instances().isEmpty()).isPresent()) {
-      return Set.of();
+      return new TreeSet<>();
     }
     Set<Integer> taken = slots();
     return IntStream.range(0, PortSlot.COUNT)
