@@ -36,22 +36,21 @@
     <seeds.part>all</seeds.part>
     <test.classes>same_thread</test.classes>
 
-    <!-- The newest operator-framework that resolves. In 5.3 and 5.4, the filter for own writes also drops others'. -->
-    <josdk.version>5.2.3</josdk.version>
-    <fabric8.version>7.8.0</fabric8.version>
-    <!-- The CRD plugin and its API stop at 7.5.2 in the registries; the plugin has a class path of its own. -->
-    <crd-generator.version>7.5.2</crd-generator.version>
-    <generator-annotations.version>7.7.0</generator-annotations.version>
-    <jackson.version>2.22.4</jackson.version>
+    <!-- The newest JOSDK that resolves. It needs Fabric8 7 and Jackson 2; Fabric8 8 has Jackson 3. -->
+    <josdk.version>5.5.0</josdk.version>
+    <fabric8.version>7.9.1</fabric8.version>
+    <!-- The CRD generator and its annotations have no 7.9.1 in the registries. -->
+    <crd-generator.version>7.9.0</crd-generator.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- Netty and protobuf stay on the lines that gRPC is built on. -->
     <grpc.version>1.86.0</grpc.version>
     <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>3.25.9</protobuf.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <jagged.version>1.0.0</jagged.version>
     <jte.version>3.2.5</jte.version>
     <errorprone.version>2.54.0</errorprone.version>
@@ -60,8 +59,8 @@
     <google-java-format.version>1.36.1</google-java-format.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <helm-java.version>0.0.21</helm-java.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -69,12 +68,6 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Ends at 2.21.x; before the BOM, which names a version that was never published. -->
-      <dependency>
-        <groupId>com.fasterxml.jackson.module</groupId>
-        <artifactId>jackson-module-jsonSchema</artifactId>
-        <version>2.21.4</version>
-      </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
@@ -117,7 +110,7 @@
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>generator-annotations</artifactId>
-        <version>${generator-annotations.version}</version>
+        <version>${crd-generator.version}</version>
       </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
@@ -126,15 +119,8 @@
       </dependency>
       <dependency>
         <groupId>io.javaoperatorsdk</groupId>
-        <artifactId>operator-framework</artifactId>
+        <artifactId>operator-framework-core</artifactId>
         <version>${josdk.version}</version>
-        <exclusions>
-          <!-- Two HTTP clients on the class path are chosen between at random; the JDK one stays. -->
-          <exclusion>
-            <groupId>io.fabric8</groupId>
-            <artifactId>kubernetes-httpclient-vertx</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
       <dependency>
         <groupId>io.grpc</groupId>
@@ -215,7 +201,7 @@
       <dependency>
         <groupId>org.conscrypt</groupId>
         <artifactId>conscrypt-openjdk-uber</artifactId>
-        <version>2.5.2</version>
+        <version>2.10.0</version>
       </dependency>
       <dependency>
         <groupId>com.marcnuri.helm-java</groupId>

@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>io.javaoperatorsdk</groupId>
-      <artifactId>operator-framework</artifactId>
+      <artifactId>operator-framework-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -4,7 +4,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
-import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceAction;
+import io.javaoperatorsdk.operator.processing.event.source.ResourceAction;
 import io.javaoperatorsdk.operator.processing.event.source.controller.ResourceEvent;
 import java.time.Duration;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends an event for every cached resource at fixed intervals, so that a lost event delays a
- * resource only by that time. JOSDK (5.2.3 and also 5.5.1) loses events in two cases. If a resource
- * is deleted and created again during a reconcile, JOSDK takes the new one for the deleted one and
- * drops its state. If an informer lists again, the new resource looks like an update without a new
+ * resource only by that time. JOSDK 5.5 loses events in two cases. If a resource is deleted and
+ * created again during a reconcile, JOSDK takes the new one for the deleted one and drops its
+ * state. If an informer lists again, the new resource looks like an update without a new
  * generation.
  */
 public final class Resync<P extends HasMetadata> extends AbstractEventSource<Void, P> {

@@ -8,17 +8,16 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
-import io.javaoperatorsdk.operator.api.reconciler.PrimaryUpdateAndCacheUtils;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Writes the status of a resource, and puts the result into the cache. JOSDK does not do the second
- * part for an {@link UpdateControl}. Without it, the next reconcile may read the old status and act
- * on it a second time.
+ * Writes the status of a resource, and puts the result into the cache. Otherwise the next reconcile
+ * may read the old status and act on it a second time. An {@link UpdateControl} would not tell the
+ * reconciler of a conflict, or of fields that an outdated CRD has dropped.
  */
 public final class StatusWriter {
   /** When to reconcile again after a conflict. */
@@ -54,20 +53,16 @@ public final class StatusWriter {
    *     the status was decided from the old version.
    */
   public <P extends CustomResource<?, ?>> boolean write(P resource, P carrier, Context<P> context) {
+    carrier.getMetadata().setResourceVersion(resource.getMetadata().getResourceVersion());
     try {
-      var _ =
-          PrimaryUpdateAndCacheUtils.updateAndCacheResource(
-              resource,
-              context,
-              read -> carrier,
-              fresh -> send(context.getClient(), fresh),
-              0, // no retry: it would write the same status to the newer version
-              0,
-              0);
+      P written = send(context.getClient(), carrier);
+      context
+          .eventSourceRetriever()
+          .getControllerEventSource()
+          .handleRecentResourceUpdate(ResourceID.fromResource(resource), written, resource);
       return true;
-    } catch (OperatorException e) {
-      if (e.getCause() instanceof KubernetesClientException refused
-          && ServerSideApply.isConflict(refused)) {
+    } catch (KubernetesClientException e) {
+      if (ServerSideApply.isConflict(e)) {
         return false;
       }
       throw e;

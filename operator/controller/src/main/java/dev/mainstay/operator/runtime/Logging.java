@@ -37,10 +37,6 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context
         .getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils")
         .setLevel(Level.ERROR);
-    // This one prints the whole resource at each conflict. StatusWriter gets the error itself.
-    context
-        .getLogger("io.javaoperatorsdk.operator.api.reconciler.PrimaryUpdateAndCacheUtils")
-        .setLevel(Level.ERROR);
     // This one prints a stack trace when the API server has dropped a watch, which then reconnects.
     context
         .getLogger("io.fabric8.kubernetes.client.jdkhttp.JdkWebSocketImpl")

@@ -38,6 +38,6 @@ class CodeMapTest {
                             .noneMatch(
                                 file -> file.endsWith(name) || file.endsWith(name + ".java"))))
         .as("names that are no folder and no class below operator/")
-        .containsOnly("UpdateControl");
+        .isEmpty();
   }
 }

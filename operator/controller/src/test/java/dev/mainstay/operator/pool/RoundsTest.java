@@ -3,7 +3,7 @@ package dev.mainstay.operator.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.pool.Rounds.Outcome;
-import io.javaoperatorsdk.operator.monitoring.micrometer.MicrometerMetrics;
+import dev.mainstay.operator.runtime.reconcile.ReconcileMetrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Optional;
@@ -27,7 +27,7 @@ class RoundsTest {
   void failuresAreCountedAndDoubleThePause(String results, String pauses, double failures) {
     // Given
     var registry = new SimpleMeterRegistry();
-    var rounds = new Rounds(MicrometerMetrics.withoutPerResourceMetrics(registry));
+    var rounds = new Rounds(ReconcileMetrics.of(registry));
 
     // When
     String seconds =

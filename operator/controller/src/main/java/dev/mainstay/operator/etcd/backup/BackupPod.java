@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.KeyToPathBuilder;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -183,7 +184,10 @@ public record BackupPod(
   private void offsite(PodSpecBuilder pod, ContainerBuilder take, Task task, String secret) {
     pod.addToVolumes(
             new VolumeBuilder().withName("outbox").withNewEmptyDir().endEmptyDir().build(),
-            secret("recipients", secret, new KeyToPath("recipients", null, "recipients")),
+            secret(
+                "recipients",
+                secret,
+                new KeyToPathBuilder().withKey("recipients").withPath("recipients").build()),
             secret("store", secret))
         .addToInitContainers(
             take.addToVolumeMounts(

@@ -103,7 +103,10 @@ public final class PoolDaemonSet {
     return new VolumeBuilder(Operand.configMap("pool", Names.pool(pool.name())))
         .editConfigMap()
         .withOptional(true)
-        .addNewItem(PoolConfig.KEY, null, PoolConfig.KEY)
+        .addNewItem()
+        .withKey(PoolConfig.KEY)
+        .withPath(PoolConfig.KEY)
+        .endItem()
         .endConfigMap()
         .build();
   }

@@ -16,6 +16,7 @@ public final class ReconcileMetrics {
   private ReconcileMetrics() {}
 
   /** Call it once for each registry. */
+  @SuppressWarnings("removal") // MicrometerMetricsV2 has other names, and ours are released.
   public static Metrics of(MeterRegistry registry) {
     registry.config().meterFilter(new OnlyExecutions());
     return MicrometerMetrics.withoutPerResourceMetrics(registry);

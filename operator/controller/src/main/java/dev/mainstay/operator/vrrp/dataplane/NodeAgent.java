@@ -154,7 +154,10 @@ public final class NodeAgent {
         .withSecretName(TokenSecret.DIGESTS)
         .withDefaultMode(OWNER_READS)
         .withOptional(true)
-        .addNewItem(TokenSecret.ACCEPTED_KEY, null, TokenSecret.ACCEPTED_KEY)
+        .addNewItem()
+        .withKey(TokenSecret.ACCEPTED_KEY)
+        .withPath(TokenSecret.ACCEPTED_KEY)
+        .endItem()
         .endSecret()
         .build();
   }
