@@ -74,12 +74,13 @@ RUN /usr/lib/jvm/java-25-openjdk-*/bin/jlink \
  && dpkg-query -W -f '${Package} ${Version}\n' openjdk-25-jdk-headless >/opt/java/debian-package
 # keepalived's health check, the renewal of addresses, the copier of etcd's programs, and the library that
 # keepalived preloads. The check has to be able to fail.
+# Debian's own GCC builds them, because the library has to fit the libc of Debian's keepalived.
 COPY dataplane/*.[ch] /src/
 RUN for name in mainstay-check mainstay-renew; do \
-      gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/$name /src/$name.c /src/lifetime.c || exit; \
+      gcc -std=gnu23 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/$name /src/$name.c /src/lifetime.c || exit; \
     done \
- && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-copy-programs /src/mainstay-copy-programs.c \
- && gcc -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -s -o /usr/local/lib/mainstay-keepalived.so \
+ && gcc -std=gnu23 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-copy-programs /src/mainstay-copy-programs.c \
+ && gcc -std=gnu23 -O2 -Wall -Wextra -Werror -shared -fPIC -s -o /usr/local/lib/mainstay-keepalived.so \
       /src/mainstay-send-buffer.c /src/mainstay-deprecate.c /src/mainstay-inotify.c /src/repeat.c /src/announce.c \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
