@@ -276,14 +276,18 @@ class OperatorUpgradeE2E {
     assertThat(cluster.kubectl("get", "validatingadmissionpolicies").orThrow("get the policies"))
         .doesNotContain("mainstay-service-guard");
 
-    // Then no list of warnings is left, which the next upgrade would trust
+    // Then no stale list of warnings is left, which the next upgrade would trust
+    List<String> kinds =
+        previous.writesWarnings()
+            ? List.of("ControlPlaneEndpoint", "EtcdTopology", "AddressPool")
+            : List.of();
     var _ =
         Waiting.untilSeen(
-            "no status has warnings",
+            "the kinds with a list of warnings are " + kinds,
             LONG,
             Duration.ofSeconds(2),
             OperatorUpgradeE2E::withWarnings,
-            List::isEmpty);
+            kinds::equals);
 
     // Then the address has a lifetime only if that is renewed
     for (Instant end = Instant.now().plus(WATCH); Instant.now().isBefore(end); ) {

@@ -36,6 +36,11 @@ record PreviousVersion(String commit, String version) {
     return version.equals("0.2.0");
   }
 
+  /** Version 0.6.0 has added {@code status.warnings}. */
+  boolean writesWarnings() {
+    return !version.matches("0\\.[1-5]\\..+");
+  }
+
   String image() {
     return "mainstay/mainstay:" + tag();
   }
