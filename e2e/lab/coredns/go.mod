@@ -1,6 +1,6 @@
 module mainstay.dev/lab/coredns
 
-go 1.26.8
+go 1.27.3
 
 require github.com/coredns/coredns v1.14.7
 

@@ -1,6 +1,6 @@
 module mainstay.dev/lab/etcd
 
-go 1.26.0
+go 1.27.3
 
 require (
 	go.etcd.io/etcd/etcdctl/v3 v3.6.16

@@ -1,6 +1,6 @@
 module mainstay.dev/lab/kube-vip
 
-go 1.26.4
+go 1.27.3
 
 require github.com/kube-vip/kube-vip v1.2.1
 

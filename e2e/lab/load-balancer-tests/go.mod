@@ -1,6 +1,6 @@
 module mainstay.dev/lab/load-balancer-tests
 
-go 1.24.1
+go 1.27.3
 
 godebug default=go1.24
 

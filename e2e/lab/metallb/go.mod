@@ -1,6 +1,6 @@
 module mainstay.dev/lab/metallb
 
-go 1.26.4
+go 1.27.3
 
 require go.universe.tf/metallb v0.16.2
 
