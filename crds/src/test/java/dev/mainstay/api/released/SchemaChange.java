@@ -24,7 +24,9 @@ record SchemaChange(Schema released, Schema current) {
     JsonNode before = released.fields().get(path);
     JsonNode after = current.fields().get(path);
     if (after == null) {
-      return List.of(path + ": removed");
+      // One upgrade step for a removed object is enough for all its fields.
+      String parent = path.replaceFirst("(\\.[^.\\[{]+|\\[]|\\{})$", "");
+      return current.fields().containsKey(parent) ? List.of(path + ": removed") : List.of();
     }
     Set<String> keywords = new TreeSet<>();
     before.fieldNames().forEachRemaining(keywords::add);

@@ -22,6 +22,7 @@ class SchemaChangeTest {
           properties: {a: {}}              ;                                     ; $.a: removed
           properties: {description: {}}    ;                                     ; $.description: removed
           properties: {a: {required: [b]}} ;                                     ; $.a: removed
+          properties: {a: {items: {}}}     ;                                     ; $.a: removed
           maximum: 9                       ; maximum: 8                          ; $: maximum
           maxLength: 9                     ; maxLength: 8                        ; $: maxLength
           maxItems: 9                      ; maxItems: 8                         ; $: maxItems

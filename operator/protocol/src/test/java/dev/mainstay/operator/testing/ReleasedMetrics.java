@@ -14,6 +14,9 @@ public final class ReleasedMetrics {
   private static final Pattern TYPE = Pattern.compile("(?m)^# TYPE (.+)");
   private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(\\{.*})");
   private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
+  private static final Pattern UPGRADE_STEPS =
+      Pattern.compile(
+          "(?ms)^## Unreleased$(?:(?!^## |^### Before you upgrade$).)*+^### Before you upgrade$(.*?)(?=^##|\\z)");
 
   private ReleasedMetrics() {}
 
@@ -24,11 +27,21 @@ public final class ReleasedMetrics {
     if (Boolean.getBoolean("released.update")) {
       Files.write(file, current);
     }
-    assertThat(Files.readAllLines(file))
-        .isNotEmpty()
-        .filteredOn(line -> !current.contains(line))
+    List<String> released = Files.readAllLines(file);
+    assertThat(released).isNotEmpty();
+    assertThat(unlisted(released, current, Files.readString(Path.of("../../CHANGELOG.md"))))
         .as("released metrics that the %s lacks. See \"Compatibility\" in CONTRIBUTING.md", program)
         .isEmpty();
+  }
+
+  /** The lost lines whose metric has no upgrade step for the next release. */
+  static List<String> unlisted(List<String> released, List<String> current, String changelog) {
+    String steps =
+        UPGRADE_STEPS.matcher(changelog).results().map(s -> s.group(1)).findFirst().orElse("");
+    return released.stream()
+        .filter(line -> !current.contains(line))
+        .filter(line -> !steps.contains("`" + line.substring(0, line.indexOf(' ')) + "`"))
+        .toList();
   }
 
   /** One line for each metric with its type, and one for each of its labels. */

@@ -37,4 +37,21 @@ class ReleasedMetricsTest {
     assertThat(PAGE).contains(text);
     assertThat(current.containsAll(ReleasedMetrics.lines(PAGE))).isEqualTo(kept);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/## Unreleased/### Before you upgrade/`moves`, 0",
+    "/## Unreleased/### Before you upgrade/`moves_total`, 3",
+    "/## Unreleased/### Before you upgrade/### New/`moves`, 3",
+    "/## Unreleased/## 0.6.0/### Before you upgrade/`moves`, 3"
+  })
+  void onlyAStepOfTheNextReleaseAllowsABreak(String changelog, int lost) {
+    // When
+    List<String> unlisted =
+        ReleasedMetrics.unlisted(
+            ReleasedMetrics.lines(PAGE), List.of(), changelog.replace('/', '\n'));
+
+    // Then
+    assertThat(unlisted).hasSize(lost);
+  }
 }
