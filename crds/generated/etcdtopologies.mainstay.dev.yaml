@@ -1484,6 +1484,36 @@ spec:
                     maxItems: 16
                     type: array
                 type: object
+              restore:
+                description: The last restore of etcd; absent if none is known.
+                properties:
+                  awaitedNodes:
+                    description: Former members that have not rejoined yet.
+                    items:
+                      maxLength: 253
+                      type: string
+                    maxItems: 16
+                    type: array
+                  backup:
+                    description: Name of the restored backup. Absent if etcd was rebuilt from that member's own data.
+                    maxLength: 300
+                    type: string
+                  backupTime:
+                    description: When that backup was taken.
+                    maxLength: 40
+                    type: string
+                  node:
+                    description: "Where the restore ran: the name of that node's etcd member."
+                    maxLength: 253
+                    type: string
+                  time:
+                    description: When the restore ran.
+                    maxLength: 40
+                    type: string
+                required:
+                - node
+                - time
+                type: object
               state:
                 description: "Overall state of etcd: the most severe state that applies and has lasted for its hold time."
                 enum:

@@ -86,27 +86,7 @@ public record AddressPoolSpec(
     addresses = addresses == null ? List.of() : List.copyOf(addresses);
     namespaces = namespaces == null ? List.of() : List.copyOf(namespaces);
     autoAssign = autoAssign == null || autoAssign;
-    failover = failover == null ? new Failover(Profile.Balanced) : failover;
-  }
-
-  /** A pool whose addresses are shared only within a namespace. */
-  public AddressPoolSpec(
-      List<String> addresses,
-      @Nullable String controlPlaneEndpoint,
-      @Nullable String iface,
-      @Nullable NodeSelector nodeSelector,
-      List<String> namespaces,
-      Boolean autoAssign,
-      Failover failover) {
-    this(
-        addresses,
-        controlPlaneEndpoint,
-        iface,
-        nodeSelector,
-        namespaces,
-        autoAssign,
-        failover,
-        false);
+    failover = failover == null ? new Failover(Profile.Balanced, null) : failover;
   }
 
   /** How fast another node takes an address. */
@@ -124,11 +104,6 @@ public record AddressPoolSpec(
           @Nullable Boolean detectPartialFailures) {
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;
-    }
-
-    /** With the detection of partial failures. */
-    public Failover(Profile profile) {
-      this(profile, null);
     }
 
     /** With the default. The field itself stays absent, so that an older CRD accepts the object. */

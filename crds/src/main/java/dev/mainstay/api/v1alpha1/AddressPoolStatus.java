@@ -42,30 +42,6 @@ public record AddressPoolStatus(
         @JsonPropertyDescription(
             "Risks that change the status of no condition by themselves. See docs/reasons.md.")
         @Nullable List<Warning> warnings) {
-  /** Without warnings. */
-  public AddressPoolStatus(
-      @Nullable Long observedGeneration,
-      @Nullable Integer used,
-      @Nullable Integer free,
-      @Nullable String readyNodes,
-      @Nullable Integer statusPort,
-      @Nullable List<AddressStatus> addresses,
-      @Nullable List<SpeakerStatus> nodes,
-      @Nullable List<Condition> conditions,
-      @Nullable Probe probe) {
-    this(
-        observedGeneration,
-        used,
-        free,
-        readyNodes,
-        statusPort,
-        addresses,
-        nodes,
-        conditions,
-        probe,
-        null);
-  }
-
   /** Returns a copy with these warnings. */
   public AddressPoolStatus withWarnings(@Nullable List<Warning> all) {
     return new AddressPoolStatus(

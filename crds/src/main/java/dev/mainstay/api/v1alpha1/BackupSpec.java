@@ -41,11 +41,6 @@ public record BackupSpec(
     keep = keep <= 0 ? 8 : keep;
   }
 
-  /** Without older backups. */
-  public BackupSpec(int intervalMinutes, int keep, @Nullable Offsite offsite) {
-    this(intervalMinutes, keep, offsite, null);
-  }
-
   /** One of the stores that the chart names. */
   public record Offsite(
       @Required

@@ -51,63 +51,6 @@ public record BackupStatus(
     nodes = nodes == null ? List.of() : List.copyOf(nodes);
   }
 
-  /** Without an extra backup. */
-  public BackupStatus(
-      String folder,
-      int intervalMinutes,
-      @Nullable Backup last,
-      @Nullable Upload offsite,
-      List<NodeBackups> nodes,
-      @Nullable String runningOn,
-      @Nullable Failure failure,
-      @Nullable Failure offsiteFailure,
-      @Nullable Comparison comparison,
-      @Nullable String request,
-      @Nullable String oldestTime,
-      @Nullable String uploadingSince) {
-    this(
-        folder,
-        intervalMinutes,
-        last,
-        offsite,
-        nodes,
-        runningOn,
-        failure,
-        offsiteFailure,
-        comparison,
-        request,
-        oldestTime,
-        uploadingSince,
-        null);
-  }
-
-  /** Without the oldest backup and a slow upload. */
-  public BackupStatus(
-      String folder,
-      int intervalMinutes,
-      @Nullable Backup last,
-      @Nullable Upload offsite,
-      List<NodeBackups> nodes,
-      @Nullable String runningOn,
-      @Nullable Failure failure,
-      @Nullable Failure offsiteFailure,
-      @Nullable Comparison comparison,
-      @Nullable String request) {
-    this(
-        folder,
-        intervalMinutes,
-        last,
-        offsite,
-        nodes,
-        runningOn,
-        failure,
-        offsiteFailure,
-        comparison,
-        request,
-        null,
-        null);
-  }
-
   public BackupStatus withExtraTime(@Nullable String time) {
     return new BackupStatus(
         folder,
@@ -217,42 +160,7 @@ public record BackupStatus(
               "Image of the node's etcd member, if it lacks the tools for a restore.")
           @Nullable String unusableImage,
       @JsonPropertyDescription("What problem says, for programs; absent without a problem.")
-          @Nullable BackupProblem problemDetails) {
-    /** Without the details of the problem. */
-    public NodeBackups(
-        String name,
-        String checkedTime,
-        @Nullable String attemptTime,
-        int count,
-        @Nullable Backup newest,
-        @Nullable String problem,
-        @Nullable String oldestTime,
-        @Nullable String provenTools,
-        @Nullable String unusableImage) {
-      this(
-          name,
-          checkedTime,
-          attemptTime,
-          count,
-          newest,
-          problem,
-          oldestTime,
-          provenTools,
-          unusableImage,
-          null);
-    }
-
-    /** Without the oldest backup and the tools. */
-    public NodeBackups(
-        String name,
-        String checkedTime,
-        @Nullable String attemptTime,
-        int count,
-        @Nullable Backup newest,
-        @Nullable String problem) {
-      this(name, checkedTime, attemptTime, count, newest, problem, null, null, null);
-    }
-  }
+          @Nullable BackupProblem problemDetails) {}
 
   /** A step that has failed. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

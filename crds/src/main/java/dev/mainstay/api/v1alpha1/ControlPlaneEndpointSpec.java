@@ -120,34 +120,6 @@ public record ControlPlaneEndpointSpec(
     deletionPolicy = deletionPolicy == null ? DeletionPolicy.Orphan : deletionPolicy;
   }
 
-  /** A spec without {@code kubernetesService}. */
-  public ControlPlaneEndpointSpec(
-      List<VirtualIP> virtualIPs,
-      int port,
-      Provider provider,
-      @Nullable NodeSelector nodeSelector,
-      Failover failover,
-      HealthCheck healthCheck,
-      LoadBalancer loadBalancer,
-      HAProxyKeepalived haproxyKeepalived,
-      KubeVip kubeVip,
-      DeletionPolicy deletionPolicy,
-      boolean paused) {
-    this(
-        virtualIPs,
-        port,
-        provider,
-        nodeSelector,
-        failover,
-        healthCheck,
-        loadBalancer,
-        haproxyKeepalived,
-        kubeVip,
-        deletionPolicy,
-        paused,
-        null);
-  }
-
   /**
    * Labels of the nodes that may hold the virtual IPs. Empty if there is no selector. This means
    * all nodes with the control-plane label; its value is empty with kubeadm and "true" with k3s and
@@ -215,14 +187,10 @@ public record ControlPlaneEndpointSpec(
                   + " false also stops avoiding an API server with a bad certificate or a slow"
                   + " etcd member.")
           @Nullable Boolean detectPartialFailures) {
-    static final Failover DEFAULT = new Failover(Profile.Balanced, false);
+    static final Failover DEFAULT = new Failover(Profile.Balanced, false, null);
 
     public Failover {
       profile = profile == null ? Profile.Balanced : profile;
-    }
-
-    public Failover(Profile profile, boolean preempt) {
-      this(profile, preempt, null);
     }
 
     /** With the default. The field itself stays absent, so that an older CRD accepts the object. */

@@ -54,64 +54,6 @@ public record ControlPlaneEndpointStatus(
             "Risks that change the status of no condition by themselves. See docs/reasons.md.")
         @Nullable List<Warning> warnings) {
 
-  /** A status without the time of its observation. */
-  public ControlPlaneEndpointStatus(
-      @Nullable Long observedGeneration,
-      @Nullable String endpoint,
-      @Nullable String holder,
-      @Nullable String readyNodes,
-      @Nullable String backends,
-      @Nullable List<VirtualIPStatus> virtualIPs,
-      @Nullable List<NodeStatus> nodes,
-      @Nullable Ports ports,
-      @Nullable FailoverStatus failover,
-      @Nullable SwitchoverStatus switchover,
-      @Nullable List<Condition> conditions) {
-    this(
-        observedGeneration,
-        endpoint,
-        holder,
-        readyNodes,
-        backends,
-        virtualIPs,
-        nodes,
-        ports,
-        failover,
-        switchover,
-        conditions,
-        null);
-  }
-
-  /** Without warnings. */
-  public ControlPlaneEndpointStatus(
-      @Nullable Long observedGeneration,
-      @Nullable String endpoint,
-      @Nullable String holder,
-      @Nullable String readyNodes,
-      @Nullable String backends,
-      @Nullable List<VirtualIPStatus> virtualIPs,
-      @Nullable List<NodeStatus> nodes,
-      @Nullable Ports ports,
-      @Nullable FailoverStatus failover,
-      @Nullable SwitchoverStatus switchover,
-      @Nullable List<Condition> conditions,
-      @Nullable Probe probe) {
-    this(
-        observedGeneration,
-        endpoint,
-        holder,
-        readyNodes,
-        backends,
-        virtualIPs,
-        nodes,
-        ports,
-        failover,
-        switchover,
-        conditions,
-        probe,
-        null);
-  }
-
   /** Returns a copy with these warnings. */
   public ControlPlaneEndpointStatus withWarnings(@Nullable List<Warning> all) {
     return new ControlPlaneEndpointStatus(
@@ -235,41 +177,7 @@ public record ControlPlaneEndpointStatus(
           @JsonPropertyDescription(
               "Evidence of a partial failure. Set only while the node is running but cannot"
                   + " serve clients.")
-          @Nullable String partialFailure) {
-    /** A node without a partial failure. */
-    public NodeStatus(
-        String name,
-        @Nullable String address,
-        @Nullable Role role,
-        @Nullable String loadBalancer,
-        @Nullable Integer readyBackends,
-        @Nullable String configHash,
-        @Nullable String lastSeen,
-        @Nullable String certNotAfter) {
-      this(
-          name,
-          address,
-          role,
-          loadBalancer,
-          readyBackends,
-          configHash,
-          lastSeen,
-          certNotAfter,
-          null);
-    }
-
-    /** A node whose certificate is not known. */
-    public NodeStatus(
-        String name,
-        @Nullable String address,
-        @Nullable Role role,
-        @Nullable String loadBalancer,
-        @Nullable Integer readyBackends,
-        @Nullable String configHash,
-        @Nullable String lastSeen) {
-      this(name, address, role, loadBalancer, readyBackends, configHash, lastSeen, null);
-    }
-  }
+          @Nullable String partialFailure) {}
 
   /** The node's VRRP state for the first virtual IP, or Holder if it holds any virtual IP. */
   public enum Role {
@@ -331,20 +239,6 @@ public record ControlPlaneEndpointStatus(
           @Nullable Integer wokenClients) {
     /** The limit of {@code wokenClients} in the schema. */
     public static final int MOST_WOKEN_CLIENTS = 1_000_000;
-
-    /** A move of which it is not known how many clients were woken. */
-    public Failover(
-        String address,
-        @Nullable String from,
-        String to,
-        String at,
-        @Nullable Integer outageMillis,
-        @Nullable String outage,
-        Kind kind,
-        String cause,
-        @Nullable List<String> observers) {
-      this(address, from, to, at, outageMillis, outage, kind, cause, observers, null);
-    }
 
     public Failover withWokenClients(int count) {
       return new Failover(

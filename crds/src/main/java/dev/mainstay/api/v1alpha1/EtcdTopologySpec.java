@@ -58,34 +58,9 @@ public record EtcdTopologySpec(
   public EtcdTopologySpec {
     topology = topology == null ? Topology.Stacked : topology;
     stacked = stacked == null ? new Stacked(0, null) : stacked;
-    probe = probe == null ? new Probe(0) : probe;
+    probe = probe == null ? new Probe(0, null) : probe;
     expectations = expectations == null ? new Expectations(1, null, false, false) : expectations;
-    actions = actions == null ? new Actions(ActionMode.Observe) : actions;
-  }
-
-  /** Without backups. */
-  public EtcdTopologySpec(
-      Topology topology,
-      Stacked stacked,
-      @Nullable External external,
-      Probe probe,
-      Expectations expectations,
-      Actions actions,
-      boolean paused) {
-    this(topology, stacked, external, probe, expectations, actions, paused, null);
-  }
-
-  /** Without the drain guard. */
-  public EtcdTopologySpec(
-      Topology topology,
-      Stacked stacked,
-      @Nullable External external,
-      Probe probe,
-      Expectations expectations,
-      Actions actions,
-      boolean paused,
-      @Nullable BackupSpec backup) {
-    this(topology, stacked, external, probe, expectations, actions, paused, backup, null);
+    actions = actions == null ? new Actions(ActionMode.Observe, false) : actions;
   }
 
   /** Whether {@code actions.mode} is Repair. */
@@ -239,11 +214,6 @@ public record EtcdTopologySpec(
     public Probe {
       intervalSeconds = intervalSeconds <= 0 ? 2 : intervalSeconds;
     }
-
-    /** With the usual election timeout. */
-    public Probe(int intervalSeconds) {
-      this(intervalSeconds, null);
-    }
   }
 
   /** Whether the operator also recommends actions, or carries them out. */
@@ -264,11 +234,6 @@ public record EtcdTopologySpec(
           boolean moveSlowLeader) {
     public Actions {
       mode = mode == null ? ActionMode.Observe : mode;
-    }
-
-    /** Without moves of a slow leader. */
-    public Actions(ActionMode mode) {
-      this(mode, false);
     }
   }
 

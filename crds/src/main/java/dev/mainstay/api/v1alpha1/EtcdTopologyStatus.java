@@ -80,180 +80,46 @@ public record EtcdTopologyStatus(
     @Size(max = 16)
         @JsonPropertyDescription(
             "Risks that change the status of no condition by themselves. See docs/reasons.md.")
-        @Nullable List<Warning> warnings) {
-
-  /** Without backups. */
-  public EtcdTopologyStatus(
-      @Nullable Long observedGeneration,
-      @Nullable State state,
-      @Nullable String summary,
-      @Nullable String quorumText,
-      @Nullable String clusterId,
-      @Nullable String etcdVersion,
-      @Nullable QuorumStatus quorum,
-      @Nullable LeaderStatus leader,
-      @Nullable List<MemberStatus> members,
-      @Nullable List<FailureDomain> failureDomains,
-      @Nullable List<OrphanMember> orphanMembers,
-      @Nullable List<String> nodesWithoutMember,
-      @Nullable Disruption disruption,
-      @Nullable Probe probe,
-      @Nullable List<Transition> history,
-      @Nullable List<Condition> conditions,
-      @Nullable List<PlannedAction> plannedActions,
-      @Nullable RecoveryPlan recoveryPlan) {
-    this(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        null);
-  }
-
-  /** Without repairs. */
-  public EtcdTopologyStatus(
-      @Nullable Long observedGeneration,
-      @Nullable State state,
-      @Nullable String summary,
-      @Nullable String quorumText,
-      @Nullable String clusterId,
-      @Nullable String etcdVersion,
-      @Nullable QuorumStatus quorum,
-      @Nullable LeaderStatus leader,
-      @Nullable List<MemberStatus> members,
-      @Nullable List<FailureDomain> failureDomains,
-      @Nullable List<OrphanMember> orphanMembers,
-      @Nullable List<String> nodesWithoutMember,
-      @Nullable Disruption disruption,
-      @Nullable Probe probe,
-      @Nullable List<Transition> history,
-      @Nullable List<Condition> conditions,
-      @Nullable List<PlannedAction> plannedActions,
-      @Nullable RecoveryPlan recoveryPlan,
-      @Nullable BackupStatus backup) {
-    this(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        null);
-  }
-
-  /** Without warnings. */
-  public EtcdTopologyStatus(
-      @Nullable Long observedGeneration,
-      @Nullable State state,
-      @Nullable String summary,
-      @Nullable String quorumText,
-      @Nullable String clusterId,
-      @Nullable String etcdVersion,
-      @Nullable QuorumStatus quorum,
-      @Nullable LeaderStatus leader,
-      @Nullable List<MemberStatus> members,
-      @Nullable List<FailureDomain> failureDomains,
-      @Nullable List<OrphanMember> orphanMembers,
-      @Nullable List<String> nodesWithoutMember,
-      @Nullable Disruption disruption,
-      @Nullable Probe probe,
-      @Nullable List<Transition> history,
-      @Nullable List<Condition> conditions,
-      @Nullable List<PlannedAction> plannedActions,
-      @Nullable RecoveryPlan recoveryPlan,
-      @Nullable BackupStatus backup,
-      @Nullable RepairStatus repairs) {
-    this(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        null);
-  }
+        @Nullable List<Warning> warnings,
+    @JsonPropertyDescription("The last restore of etcd; absent if none is known.")
+        @Nullable RestoreStatus restore) {
 
   /** Returns a copy with these warnings. */
   public EtcdTopologyStatus withWarnings(@Nullable List<Warning> all) {
-    return new EtcdTopologyStatus(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        all);
+    return with(
+        disruption, conditions, plannedActions, recoveryPlan, backup, repairs, all, restore);
+  }
+
+  /** Returns a copy with this record of a restore. */
+  public EtcdTopologyStatus withRestore(@Nullable RestoreStatus last) {
+    return with(
+        disruption, conditions, plannedActions, recoveryPlan, backup, repairs, warnings, last);
   }
 
   /** Returns a copy with these repairs. */
   public EtcdTopologyStatus withRepairs(@Nullable RepairStatus done) {
-    return with(disruption, conditions, plannedActions, recoveryPlan, backup, done);
+    return with(
+        disruption, conditions, plannedActions, recoveryPlan, backup, done, warnings, restore);
   }
 
   /** Returns a copy with these backups, and with these conditions in place of its own. */
   public EtcdTopologyStatus withBackup(
       @Nullable BackupStatus backups, @Nullable List<Condition> allConditions) {
-    return with(disruption, allConditions, plannedActions, recoveryPlan, backups, repairs);
+    return with(
+        disruption,
+        allConditions,
+        plannedActions,
+        recoveryPlan,
+        backups,
+        repairs,
+        warnings,
+        restore);
   }
 
   /** Returns a copy with this answer about the nodes that may be taken down. */
   public EtcdTopologyStatus withDisruption(@Nullable Disruption answer) {
-    return with(answer, conditions, plannedActions, recoveryPlan, backup, repairs);
+    return with(
+        answer, conditions, plannedActions, recoveryPlan, backup, repairs, warnings, restore);
   }
 
   /** The field {@code disruption.guard}; null if either is absent. */
@@ -264,7 +130,7 @@ public record EtcdTopologyStatus(
   /** Returns a copy with these planned actions and this recovery plan. */
   public EtcdTopologyStatus withAdvice(
       @Nullable List<PlannedAction> actions, @Nullable RecoveryPlan recovery) {
-    return with(disruption, conditions, actions, recovery, backup, repairs);
+    return with(disruption, conditions, actions, recovery, backup, repairs, warnings, restore);
   }
 
   private EtcdTopologyStatus with(
@@ -273,7 +139,9 @@ public record EtcdTopologyStatus(
       @Nullable List<PlannedAction> plannedActions,
       @Nullable RecoveryPlan recoveryPlan,
       @Nullable BackupStatus backup,
-      @Nullable RepairStatus repairs) {
+      @Nullable RepairStatus repairs,
+      @Nullable List<Warning> warnings,
+      @Nullable RestoreStatus restore) {
     return new EtcdTopologyStatus(
         observedGeneration,
         state,
@@ -295,7 +163,8 @@ public record EtcdTopologyStatus(
         recoveryPlan,
         backup,
         repairs,
-        warnings);
+        warnings,
+        restore);
   }
 
   /**
@@ -324,7 +193,8 @@ public record EtcdTopologyStatus(
         recoveryPlan,
         backup,
         repairs,
-        warnings);
+        warnings,
+        restore);
   }
 
   /** Ordered by urgency, lowest first. Unknown is an exception: it says nothing about etcd. */
@@ -403,21 +273,6 @@ public record EtcdTopologyStatus(
           @Nullable String validUntil,
       @JsonPropertyDescription("The drain guard; only with spec.disruption.guard.")
           @Nullable GuardStatus guard) {
-    /** Without the drain guard. */
-    public Disruption(
-        boolean allowed,
-        List<String> nodes,
-        String reason,
-        String message,
-        @Nullable String validUntil) {
-      this(allowed, nodes, reason, message, validUntil, null);
-    }
-
-    /** An answer without a time. */
-    public Disruption(boolean allowed, List<String> nodes, String reason, String message) {
-      this(allowed, nodes, reason, message, null);
-    }
-
     /** Returns a copy with this state of the drain guard. */
     public Disruption withGuard(@Nullable GuardStatus state) {
       return new Disruption(allowed, nodes, reason, message, validUntil, state);

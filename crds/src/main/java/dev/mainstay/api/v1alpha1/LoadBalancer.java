@@ -42,17 +42,12 @@ public record LoadBalancer(
                 + " to false.")
         @Nullable Boolean logConnections) {
   static final LoadBalancer DEFAULT =
-      new LoadBalancer(Algorithm.LeastConnections, 8000, Timeouts.DEFAULT);
+      new LoadBalancer(Algorithm.LeastConnections, 8000, Timeouts.DEFAULT, null, null);
 
   public LoadBalancer {
     algorithm = algorithm == null ? Algorithm.LeastConnections : algorithm;
     maxConnections = maxConnections == 0 ? 8000 : maxConnections;
     timeouts = timeouts == null ? Timeouts.DEFAULT : timeouts;
-  }
-
-  /** Settings without the fields that are off by default. */
-  public LoadBalancer(Algorithm algorithm, int maxConnections, Timeouts timeouts) {
-    this(algorithm, maxConnections, timeouts, null, null);
   }
 
   /** With the default. The field itself stays absent, so that an older CRD accepts the object. */

@@ -37,11 +37,6 @@ public record NodeSelector(
     matchExpressions = matchExpressions == null ? List.of() : List.copyOf(matchExpressions);
   }
 
-  /** A selector without expressions. */
-  public NodeSelector(Map<String, String> matchLabels) {
-    this(matchLabels, List.of());
-  }
-
   /** How a requirement compares a label. */
   public enum Operator {
     In,

@@ -114,6 +114,9 @@ public enum EtcdReason implements Reason {
   REPAIR_FAILED("RepairFailed"),
   REPAIRS_DISABLED("RepairsDisabled"),
   MEMBER_BLOCKS_JOIN("MemberBlocksJoin"),
+  RESTORED("Restored"),
+  KUBECTL_MISSING("KubectlMissing"),
+  OLD_DATA_KEPT("OldDataKept"),
   // Every condition about members, while no member answers.
   NOT_OBSERVED("NotObserved"),
   // Reconciling, Stalled, Paused.

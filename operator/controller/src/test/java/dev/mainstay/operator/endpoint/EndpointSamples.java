@@ -39,7 +39,7 @@ public final class EndpointSamples {
 
   public static ControlPlaneEndpointStatus status(FailoverStatus failover, Condition... all) {
     return new ControlPlaneEndpointStatus(
-        1L, null, null, null, null, null, null, null, failover, null, List.of(all));
+        1L, null, null, null, null, null, null, null, failover, null, List.of(all), null, null);
   }
 
   /** That of a replica on cp-1. */

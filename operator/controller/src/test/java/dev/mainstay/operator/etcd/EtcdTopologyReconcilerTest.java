@@ -413,7 +413,7 @@ class EtcdTopologyReconcilerTest {
         var external = new External(endpoints, new SecretRef("etcd"));
         topology.setSpec(
             new EtcdTopologySpec(
-                Topology.External, null, external, null, null, null, paused, null));
+                Topology.External, null, external, null, null, null, paused, null, null));
       }
       next = reconciler.reconcile(topology, this::write).getScheduleDelay().orElse(0L);
     }

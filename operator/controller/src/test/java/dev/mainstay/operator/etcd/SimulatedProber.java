@@ -99,7 +99,7 @@ public final class SimulatedProber implements EtcdSource {
   public static EtcdTopology topology(@Nullable EtcdTopologyStatus status, boolean paused) {
     var topology = new EtcdTopology();
     topology.setMetadata(new ObjectMetaBuilder().withName("main").withGeneration(1L).build());
-    topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, paused));
+    topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, paused, null, null));
     topology.setStatus(status);
     return topology;
   }

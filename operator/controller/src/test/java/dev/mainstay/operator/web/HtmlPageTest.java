@@ -81,7 +81,8 @@ class HtmlPageTest {
   void bothPagesShowPermitAndWaitingDrain() throws IOException {
     // Given
     var disruption =
-        new EtcdTopologyStatus.Disruption(false, List.of(), "", "").withGuard(GuardSamples.WAITING);
+        new EtcdTopologyStatus.Disruption(false, List.of(), "", "", null, null)
+            .withGuard(GuardSamples.WAITING);
     EtcdTopologyStatus status = etcd("main", "{}").status().withDisruption(disruption);
     var reports = List.of(new EtcdReport("main", "cp-3", null, null, false, status, null));
 
@@ -235,6 +236,7 @@ class HtmlPageTest {
             "50ms",
             Kind.Switchover,
             "Requested",
+            null,
             null);
     return StatusView.of(
         "Seen from node cp-3.",

@@ -35,7 +35,7 @@ public final class ServedSpec {
                 ? own.ports().stream().min(Comparator.naturalOrder()).orElseThrow()
                 : spec.port(),
             spec.provider(),
-            labels.isEmpty() ? null : new NodeSelector(labels),
+            labels.isEmpty() ? null : new NodeSelector(labels, List.of()),
             spec.failover(),
             spec.healthCheck(),
             spec.loadBalancer(),

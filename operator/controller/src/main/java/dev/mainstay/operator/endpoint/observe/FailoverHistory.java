@@ -221,7 +221,8 @@ public final class FailoverHistory {
         outage == null ? NOT_MEASURED : outage + "ms",
         cause.kind(),
         cause.text(),
-        observers(List.of(), move));
+        observers(List.of(), move),
+        null);
   }
 
   private static Failover completed(Failover old, List<Transition> move) {

@@ -222,7 +222,7 @@ public final class Reporter {
       @Nullable ControlPlaneEndpointStatus old, List<Condition> conditions) {
     return old == null
         ? new ControlPlaneEndpointStatus(
-            null, null, null, null, null, null, null, null, null, null, conditions)
+            null, null, null, null, null, null, null, null, null, null, conditions, null, null)
         : old.with(conditions, old.probe());
   }
 

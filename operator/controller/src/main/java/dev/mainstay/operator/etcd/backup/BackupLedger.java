@@ -25,7 +25,8 @@ public final class BackupLedger {
 
   /** The status before the first pod. */
   public static BackupStatus empty(String folder) {
-    return new BackupStatus(folder, 0, null, null, List.of(), null, null, null, null, null);
+    return new BackupStatus(
+        folder, 0, null, null, List.of(), null, null, null, null, null, null, null, null);
   }
 
   /**
@@ -62,7 +63,8 @@ public final class BackupLedger {
             .flatMap(n -> Stream.ofNullable(n.oldestTime()))
             .min(Comparator.naturalOrder())
             .orElse(null),
-        uploadingSince);
+        uploadingSince,
+        null);
   }
 
   public static BackupStatus after(BackupStatus status, Outcome outcome) {
@@ -98,7 +100,10 @@ public final class BackupLedger {
             ? failure(status.offsiteFailure(), outcome.offsite(), outcome)
             : status.offsiteFailure(),
         status.comparison(),
-        answered == null ? status.request() : answered);
+        answered == null ? status.request() : answered,
+        null,
+        null,
+        null);
   }
 
   /** Notes that a member's image cannot restore. This alone counts as no attempt. */
@@ -140,14 +145,17 @@ public final class BackupLedger {
         failure,
         status.offsiteFailure(),
         comparison,
-        status.request());
+        status.request(),
+        null,
+        null,
+        null);
   }
 
   private static NodeBackups known(BackupStatus status, Task task, String time) {
     return status.nodes().stream()
         .filter(n -> n.name().equals(task.node()))
         .findFirst()
-        .orElse(new NodeBackups(task.node(), time, null, 0, null, null));
+        .orElse(new NodeBackups(task.node(), time, null, 0, null, null, null, null, null, null));
   }
 
   private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {

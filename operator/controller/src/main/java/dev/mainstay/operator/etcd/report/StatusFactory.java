@@ -228,6 +228,10 @@ public final class StatusFactory {
         history,
         conditions,
         null,
+        null,
+        null,
+        null,
+        null,
         null);
   }
 
@@ -278,6 +282,10 @@ public final class StatusFactory {
         probe,
         before == null ? null : before.history(),
         Conditions.unknown(set(before, generation), reason, disruption, stalled, paused, summary),
+        null,
+        null,
+        null,
+        null,
         null,
         null);
   }

@@ -130,7 +130,8 @@ public record Disruption(
         nodes,
         reason.text(),
         message,
-        validUntil == null ? null : Timestamps.format(validUntil));
+        validUntil == null ? null : Timestamps.format(validUntil),
+        null);
   }
 
   static Disruption of(TopologyView view, DisruptionRule rule) {

@@ -190,6 +190,18 @@ class AllocationsTest {
             List.of(new Candidate("a", 170), new Candidate("b", 254)),
             null);
     return new ControlPlaneEndpointStatus(
-        1L, null, null, null, null, List.of(vip), null, ports, failover, null, List.of());
+        1L,
+        null,
+        null,
+        null,
+        null,
+        List.of(vip),
+        null,
+        ports,
+        failover,
+        null,
+        List.of(),
+        null,
+        null);
   }
 }

@@ -69,7 +69,8 @@ class HostileInputTest {
             spec.haproxyKeepalived(),
             spec.kubeVip(),
             spec.deletionPolicy(),
-            spec.paused());
+            spec.paused(),
+            null);
     return plan(
         endpoint, hostile, List.of(new Backend(backend, ip("192.0.2.11"), 6443)), List.of());
   }

@@ -88,7 +88,7 @@ class HostileSpecTest {
   @MethodSource("hostileTexts")
   void invalidSelectorLabelIsRejected(String hostile) {
     // Given
-    var selector = new NodeSelector(Map.of(hostile, ""));
+    var selector = new NodeSelector(Map.of(hostile, ""), List.of());
     ObjectNode tree = JSON.valueToTree(GOOD);
     tree.set("nodeSelector", JSON.valueToTree(selector));
 

@@ -112,6 +112,6 @@ class MoveTest {
 
   private static Failover failover(String at) {
     return new Failover(
-        VIP.toString(), "cp-1", "cp-2", at, 140, "140ms", Kind.Failover, "NodeSilent", null);
+        VIP.toString(), "cp-1", "cp-2", at, 140, "140ms", Kind.Failover, "NodeSilent", null, null);
   }
 }

@@ -72,7 +72,7 @@ class WokenClientsTest {
   private static Failover move(int age) {
     String at = NOW.minusSeconds(age).toString();
     return new Failover(
-        VIP.toString(), "cp-1", "cp-2", at, 260, "260ms", Kind.Failover, "NodeSilent", null);
+        VIP.toString(), "cp-1", "cp-2", at, 260, "260ms", Kind.Failover, "NodeSilent", null, null);
   }
 
   private static FailoverStatus status(Failover... moves) {

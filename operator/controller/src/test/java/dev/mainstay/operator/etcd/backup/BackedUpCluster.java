@@ -75,7 +75,7 @@ final class BackedUpCluster implements EventRecorder {
     EtcdTopology topology = SimulatedProber.topology(stored, false);
     topology.getMetadata().setUid("0123456789");
     topology.getMetadata().setAnnotations(request == null ? null : Map.of(Labels.BACKUP, request));
-    topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, false, spec));
+    topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, false, spec, null));
     if (reconciler == null || !sameProcess) {
       crd = new OutdatedCrd();
       var backups =

@@ -50,6 +50,6 @@ public final class BackupSamples {
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);
     return BackupLedger.current(
-        status, new BackupSpec(15, 8, null), List.of(), "bucket", null, null, time);
+        status, new BackupSpec(15, 8, null, null), List.of(), "bucket", null, null, time);
   }
 }

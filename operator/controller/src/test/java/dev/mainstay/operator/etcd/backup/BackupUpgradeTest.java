@@ -23,7 +23,7 @@ class BackupUpgradeTest {
 
   @BeforeEach
   void withoutKeepDays() {
-    cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite());
+    cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite(), null);
     cluster.schema =
         OlderSchema.without(
             "oldestTime",

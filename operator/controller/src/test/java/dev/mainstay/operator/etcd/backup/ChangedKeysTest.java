@@ -18,7 +18,7 @@ class ChangedKeysTest {
 
   @BeforeEach
   void encryptionChangesOnTheLeaderWhichTakesNoBackups() {
-    cluster.spec = new BackupSpec(15, 8, null);
+    cluster.spec = new BackupSpec(15, 8, null, null);
     cluster.minutes(3);
     report("cp-1", change(KeyChange.Key.ENCRYPTION, 3, 2, 5));
   }
@@ -101,7 +101,9 @@ class ChangedKeysTest {
         new NodeProblem(true, changes, "etcd said: " + ChangedKeys.sentence(changes.getFirst()));
 
     // When, Then
-    assertThat(NodeProblem.of(new NodeBackups("cp-1", "", null, 1, null, problem.text())))
+    assertThat(
+            NodeProblem.of(
+                new NodeBackups("cp-1", "", null, 1, null, problem.text(), null, null, null, null)))
         .isEqualTo(problem);
     assertThat(
             NodeProblem.of(

@@ -119,7 +119,9 @@ public final class RepairedCluster implements RepairClient {
             null,
             null,
             new EtcdTopologySpec.Actions(mode, moveSlowLeader),
-            paused));
+            paused,
+            null,
+            null));
     topology.setStatus(
         NO_STATUS
             .withRepairs(status)
