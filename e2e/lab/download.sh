@@ -21,6 +21,10 @@ case $name in
     packages=(kubernetes-{client,node,server})
     release=dl.k8s.io/release/v$version/bin/linux/$arch files=("${programs[@]#*/}") checksums=%.sha256
     ;;
+  kubectl)
+    packages=(kubernetes-client)
+    release=dl.k8s.io/release/v$version/bin/linux/$arch files=(kubectl) checksums=%.sha256
+    ;;
   helm)
     packages=(kubernetes-helm)
     release=get.helm.sh files=("helm-v$version-linux-$arch.tar.gz") checksums=%.sha256sum

@@ -27,7 +27,21 @@ tests() {
   phase "$2" logged "$log" "${@:3}"
 }
 
+# The restore script reads manifests with it. The lab's images have it too, but they need Docker.
+get_kubectl() {
+  local bin=e2e/target/bin version
+  [[ ! -x $bin/kubectl ]] || return 0
+  version=$(sed -n 's/^KUBERNETES_VERSION=//p' "$LAB/images.sh")
+  mkdir -p "$bin"
+  if bash "$LAB/download.sh" kubectl "$version" "$bin/download"; then
+    mv "$bin/download/kubectl" "$bin" && rmdir "$bin/download"
+  else
+    say "without kubectl, the tests of the manifests' forms are skipped; make test runs them"
+  fi
+}
+
 verify() {
+  get_kubectl
   tests verify "format, linters and tests without Docker" bash "$LAB/run.sh" ./mvnw -B -ntp -T1C verify "$@"
 }
 

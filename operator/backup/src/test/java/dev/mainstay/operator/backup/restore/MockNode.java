@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 record MockNode(Node node) {
   static final Duration MONTHS = Duration.ofDays(100);
 
-  private static final Path MOCKS = Path.of("src/test/resources/mock-node").toAbsolutePath();
+  static final Path MOCKS = Path.of("src/test/resources/mock-node").toAbsolutePath();
   private static final Path RELEASED = Path.of("../golden/released/formats/restore");
 
   /** Three nodes with a backup and no data. */
@@ -40,6 +40,7 @@ record MockNode(Node node) {
       node.installWithoutTools(pki, members);
       Scripts.write(
           node.backups().resolve("bin/etcdctl"), Files.readString(MOCKS.resolve("etcdctl.sh")));
+      node.shim("kubectl", Files.readString(MOCKS.resolve("kubectl.sh")));
       new MockNode(node).addBackup(Cluster.BACKUP, "backed up");
     }
     return nodes.stream().map(MockNode::new).toList();
@@ -53,6 +54,7 @@ record MockNode(Node node) {
         List.of(
             "format=1",
             "revision=2",
+            "members=" + node.name() + "=" + node.peerUrl(),
             "bytes=" + Files.size(file),
             "sha256=" + HexFormat.of().formatHex(sha256)));
   }
@@ -84,6 +86,33 @@ record MockNode(Node node) {
   Result runKilledAt(String point, String command) throws Exception {
     return node.restoreWith(
         Map.of("BASH_ENV", MOCKS + "/host.sh", "KILL_AT", point), command.split(" ", -1));
+  }
+
+  /** Gives the node a member of a cluster of three, whose manifests are in place. */
+  void giveData(String content, int revision) throws IOException {
+    Files.createDirectories(database("member").getParent());
+    write(content);
+    Files.writeString(node.data().resolve("member/voters"), "1\n2\n3\n");
+    Files.writeString(node.data().resolve("member/revision"), revision + "\n");
+  }
+
+  /** Creates a file that host.sh knows, such as kubelet.deaf. */
+  void set(String fault) throws IOException {
+    Files.createFile(node.root().resolve(fault));
+  }
+
+  /** Writes a recovery file with the operator's words for the newest backup. */
+  void hearOf(String backup, String on) throws IOException {
+    Files.writeString(
+        node.root().resolve("recovery.txt"),
+        """
+        # The newest verified backup is %s on
+        # node %s, from 2020-01-01T00:00:00Z. Restoring it loses what was written later: up to 15
+        # minutes, unless later backups have failed. If etcd's data is lost or wrong, skip the other
+        # steps, run there as root "%s/restore
+        # plan", and follow that to its last rejoin.
+        """
+            .formatted(backup, on, node.backups()));
   }
 
   void age(Duration time) throws IOException {

@@ -23,7 +23,10 @@ record Node(String name, String address, Path root) {
 
   private static final String ETCD =
       """
+      apiVersion: v1
       kind: Pod
+      metadata:
+        name: etcd
       spec:
         containers:
         - command:
@@ -45,6 +48,7 @@ record Node(String name, String address, Path root) {
           - --peer-trusted-ca-file=PKI/ca.crt
           - --trusted-ca-file=PKI/ca.crt
           image: registry.example:5000/etcd:own
+          name: etcd
           volumeMounts:
           - mountPath: MOUNT
             name: etcd-data
@@ -59,6 +63,21 @@ record Node(String name, String address, Path root) {
             path: DATA
             type: DirectoryOrCreate
           name: etcd-data
+      """;
+
+  private static final String API_SERVER =
+      """
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: kube-apiserver
+      spec:
+        containers:
+        - name: kube-apiserver
+          command:
+          - kube-apiserver
+          - --advertise-address=ADDRESS
+          - --secure-port=PORT
       """;
 
   /** Kills the script at the point that KILL_AT names, such as "before 3" for the third call. */
@@ -117,11 +136,16 @@ record Node(String name, String address, Path root) {
 
   void install(Path pki, String members) throws IOException {
     installWithoutTools(pki, members);
+    useRealKubectl();
     for (var tool : List.of("etcdctl", "etcdutl")) {
       Scripts.write(
           backups().resolve("bin/" + tool),
           "#!/bin/sh\nexec '" + LabPrograms.path(tool) + "' \"$@\"\n");
     }
+  }
+
+  void useRealKubectl() throws IOException {
+    shim("kubectl", "#!/bin/sh\nexec '" + LabPrograms.path("kubectl") + "' \"$@\"\n");
   }
 
   void installWithoutTools(Path pki, String members) throws IOException {
@@ -142,7 +166,7 @@ record Node(String name, String address, Path root) {
             .replace("DATA", data().toString()));
     Files.writeString(
         manifest("kube-apiserver"),
-        "    - --advertise-address=" + address + "\n    - --secure-port=" + API_PORT + "\n");
+        API_SERVER.replace("ADDRESS", address).replace("PORT", "" + API_PORT));
 
     Files.createDirectories(backups().resolve("bin"));
     Files.writeString(backups().resolve("restore"), RestoreScript.text());
@@ -151,7 +175,7 @@ record Node(String name, String address, Path root) {
     shim("mv", MV);
     shim(
         "systemctl",
-        "#!/bin/sh\ncase $1 in stop) touch '%1$s' ;; start) rm -f '%1$s' ;; esac\n"
+        "#!/bin/sh\ncase $1 in stop) touch '%1$s' ;; *start) rm -f '%1$s' ;; esac\n"
             .formatted(kubeletStopped()));
     // The fake kubelet is fast, so the script need not wait three seconds for it.
     shim("sleep", "#!/bin/sh\nPATH=${PATH#*:} exec sleep 0.15\n");

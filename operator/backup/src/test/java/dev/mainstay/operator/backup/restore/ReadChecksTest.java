@@ -24,7 +24,7 @@ class ReadChecksTest {
   void install(@TempDir Path folder) throws Exception {
     node = MockNode.three(folder).getFirst().node();
     run = Files.createDirectory(folder.resolve("run"));
-    for (var program : List.of("kubectl", "ip", "unshare", "nsenter", "jq")) {
+    for (var program : List.of("ip", "unshare", "nsenter", "jq")) {
       node.shim(program, "#!/bin/sh\nexit 99\n");
     }
     node.shim("stat", "#!/bin/sh\n[ $1 = -f ] || PATH=${PATH#*:} exec stat \"$@\"\necho xfs\n");

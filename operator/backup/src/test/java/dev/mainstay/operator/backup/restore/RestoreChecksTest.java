@@ -151,7 +151,9 @@ class RestoreChecksTest {
   @Test
   void refusesASeparateLogFolder() throws Exception {
     // Given
-    Files.writeString(node.manifest("etcd"), "    - --wal-dir=/wal\n", APPEND);
+    var etcd = node.manifest("etcd");
+    Files.writeString(
+        etcd, Files.readString(etcd).replace("- etcd\n", "- etcd\n    - --wal-dir=/wal\n"));
 
     // When, then
     assertRefused("--wal-dir", "now", "--yes");

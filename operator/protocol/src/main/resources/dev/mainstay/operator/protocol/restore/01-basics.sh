@@ -10,6 +10,8 @@ set -Eeuo pipefail
 shopt -s nullglob
 umask 077
 export LC_ALL=C
+# sudo may have dropped the directory with kubectl.
+PATH+=:/usr/local/bin:/usr/bin:/opt/bin:/snap/bin
 # etcdctl refuses a flag whose variable is set too, and members are never behind a proxy.
 unset "${!ETCDCTL_@}" "${!ETCDUTL_@}" https_proxy HTTPS_PROXY http_proxy HTTP_PROXY
 
@@ -20,6 +22,7 @@ readonly PARKED=$KUBERNETES_DIR/mainstay-stopped
 readonly JOURNAL=$PARKED/restore.journal
 HERE=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 readonly HERE SELF=$HERE/restore
+readonly PROC=${PROC_DIR:-/proc}
 readonly RECOVERY_FILE=${RECOVERY_FILE:-/var/lib/mainstay/recovery.txt}
 # The folder with the backups, bin and cluster.info. backups.path names the chart's backup.hostPath.
 BACKUPS=$HERE
@@ -27,7 +30,7 @@ if [[ -f $HERE/backups.path && -O $(<"$HERE/backups.path") ]]; then BACKUPS=$(<"
 readonly BACKUPS
 
 # Limits in seconds. The kubelet waits up to five minutes before it starts a crashed pod again.
-readonly STOP_LIMIT=60 CALL_LIMIT=120 START_LIMIT=420 COPY_LIMIT=1800
+readonly STOP_LIMIT=60 CALL_LIMIT=120 START_LIMIT=420 COPY_LIMIT=1800 KUBELET_LIMIT=10 OPEN_LIMIT=40
 # etcd allocates two log files of 64 MB beside the database.
 readonly LOG_BYTES=$((128 * 1024 * 1024))
 
@@ -40,7 +43,7 @@ Usage: $SELF [COMMAND]
   stop                Stop etcd and the API server. Run it on the OTHER nodes first.
       --for=NODE      Before "rebuild" on NODE: also stop the kubelet. Refused if etcd has a quorum.
   start               Cancel a stop on this node. Never changes data.
-  now [NAME|PATH]     Restore a backup on this node, by default the newest one.
+  now [NAME|PATH]     Restore a backup on this node. The name may be left out if it has the newest one.
   rebuild [NODE]      Create a new cluster from this node's data, after the quorum is permanently lost.
                       With NODE, refuse on any other node.
   rejoin FIRST_NODE   Join the restored node, given by member name or address.
@@ -49,6 +52,8 @@ Usage: $SELF [COMMAND]
                       It replaces data only within an hour of that command.
   undo TIMESTAMP      Roll back to member.before-TIMESTAMP or member.undone-TIMESTAMP, at any time.
   etcdctl ARGUMENTS   Run etcdctl against this node's member.
+  facts               Check this node, and print its state for restore-cluster.sh. That script of
+                      Mainstay's directory "support" runs all steps on all nodes through ssh.
 
 To recover deleted objects while the cluster is running (neither command changes it):
   read NAME|PATH -- ARGUMENTS   Run kubectl against a backup, such as: get secrets -n shop
@@ -58,6 +63,8 @@ To recover deleted objects while the cluster is running (neither command changes
 
 Options of now and rebuild:
   --yes               Do not ask for the cluster's name.
+  --dry-run           Only check.
+  --after=TIME|none   Refuse unless this node's data stems from the restore of that time, or from none.
   --gone=ADDRESS      Do not check this former member: another machine has its address.
 
 Variables:

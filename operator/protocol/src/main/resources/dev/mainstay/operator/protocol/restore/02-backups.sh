@@ -4,7 +4,15 @@
 harmless() { tr -c 'A-Za-z0-9 ._:/=,[]\n-' _; }
 
 # value FILE KEY prints the last value of the key, or nothing.
-value() { [[ ! -f $1 ]] || sed -n "s/^$2=//p" "$1" | tail -n 1 | harmless; }
+# It starts no program, because a listing calls it hundreds of times.
+value() {
+  local line text='' unsafe=$'[^A-Za-z0-9 ._:/=,\\[\\]\n-]'
+  [[ -f $1 ]] || return 0
+  while IFS= read -r line || [[ -n $line ]]; do
+    [[ $line != "$2="* ]] || text=${line#*=}$'\n'
+  done <"$1"
+  printf %s "${text//$unsafe/_}"
+}
 
 info() { value "$backup_dir/$1.info" "$2"; }
 
@@ -68,10 +76,37 @@ doubt_about() {
   done
 }
 
+# Prints "NAME NODE" if the recovery file names a backup that is newer than this one. A saved copy
+# of the backups, as for the rollback of an upgrade, is older on purpose.
+newer_elsewhere() {
+  local text words='newest verified backup is (etcd-([0-9]{8}T[0-9]{6}Z)-[A-Za-z0-9._-]+) on node ([A-Za-z0-9._-]+),[^"]*"([^"]+)/restore plan"'
+  [[ -r $RECOVERY_FILE ]] || return 0
+  text=$(sed -n 's/^# //p' "$RECOVERY_FILE" | tr '\n' ' ')
+  [[ $text =~ $words && ${BASH_REMATCH[4]} -ef $backup_dir ]] || return 0
+  set -- "$1" "${BASH_REMATCH[@]:1:3}"
+  if [[ $3 > ${1:5:16} ]] && ! is_backup "$2" &&
+    (($(date -u -d "$(time_of_stamp "$3")" +%s) <= $(date +%s) + 300)); then
+    say "$2 $4"
+  fi
+}
+
+# Prints a sentence if this node or the recovery file knows a newer backup than this one.
+name_newer_backup() {
+  local newest other
+  newest=$(newest_backup)
+  other=$(newer_elsewhere "$newest")
+  if [[ -n $other && ${other% *} > $1 ]]; then
+    say "There is a newer backup: ${other% *} on ${other#* }."
+  elif [[ $newest > $1 ]]; then
+    say "There is a newer backup: $newest on this node."
+  fi
+}
+
 # Sets $backup.
 choose_backup() {
-  local doubt remedy="Name the one that you want: $SELF now $backup_dir/NAME.db"
-  [[ -n $(backups) ]] || fail "there is no backup in $backup_dir." \
+  local doubt newer remedy="Name the one that you want: $SELF now $backup_dir/NAME.db"
+  newer=$(name_newer_backup "$(newest_backup)")
+  [[ -n $(backups) ]] || fail "there is no backup in $backup_dir.${newer:+ $newer}" \
     "Run this command on a node that has one, or give the path of NAME.db, with NAME.info beside it." \
     "To use this node's data instead, see: $SELF plan"
   backup=$(newest_backup)
@@ -79,6 +114,8 @@ choose_backup() {
     "Check this node's clock, which says $(date -u +%FT%TZ)." "$remedy"
   doubt=$(doubt_about "$backup")
   [[ -z $doubt ]] || fail "it is unclear which backup is meant: $doubt." "$remedy"
+  [[ -z $newer ]] || fail "$backup is not the newest backup. $newer" \
+    "Restore that one there. If it is lost, name this node's: $SELF now $backup"
 }
 
 age() {
@@ -142,7 +179,7 @@ compare_fingerprints() {
   compare_fingerprint "$1" sa-sha256 "the service account key" "$KUBERNETES_DIR/pki/sa.pub" \
     "Stored tokens will be refused."
   compare_fingerprint "$1" encryption-sha256 "the encryption configuration" \
-    "$(flag kube-apiserver encryption-provider-config)" "Secrets are unreadable without the old key."
+    "$(api_server_path "$(flag kube-apiserver encryption-provider-config)")" "Secrets are unreadable without the old key."
 }
 
 minor_version() { if [[ $1 =~ ^v?([0-9]+\.[0-9]+)\. ]]; then say "${BASH_REMATCH[1]}"; fi; }

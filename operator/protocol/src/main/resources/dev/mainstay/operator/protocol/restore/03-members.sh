@@ -56,6 +56,9 @@ other_members() {
   done
 }
 
+# other_names SEPARATOR
+other_names() { other_members '' | awk -v between="$1" '!seen[$2]++ { printf "%s%s", (n++ ? between : ""), $1 }'; }
+
 # on_other_nodes BACKUP COMMAND prints the command once for each other node.
 on_other_nodes() {
   other_members "$1" | command=$2 awk '!name[$1]++ && !host[$2]++ {

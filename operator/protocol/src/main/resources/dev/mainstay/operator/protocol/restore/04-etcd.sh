@@ -23,10 +23,11 @@ require_certificates() {
 #   own_role         absent, learner or voter
 #   own_id           this node's member ID in hex
 #   initial_cluster  the value for --initial-cluster
+#   voters           the hosts of the voters' peer URLs
 read_member_list() {
   local list key text id name url urls own
   list=$(ctl "$first" member list -w fields) || return
-  own_role=absent own_id='' initial_cluster=''
+  own_role=absent own_id='' initial_cluster='' voters=''
   while read -r key _ text; do
     text=${text//\"/}
     case ${key//\"/} in
@@ -43,7 +44,10 @@ read_member_list() {
           name=$member own_id=$id own_role=voter
           [[ $text == false ]] || own_role=learner
         fi
-        for url in "${urls[@]}"; do initial_cluster+=${initial_cluster:+,}$name=$url; done
+        for url in "${urls[@]}"; do
+          initial_cluster+=${initial_cluster:+,}$name=$url
+          [[ $text != false ]] || voters+="$(host_of "$url") "
+        done
         ;;
     esac
   done <<<"$list"
@@ -92,11 +96,15 @@ has_quorum() { ctl "$1" member list >/dev/null 2>&1; }
 quorum_at() { accepts "$1" "$(port_of "$client_url")" && has_quorum "$(client_url_at "$1")"; }
 
 # A missing program or certificate must not look like a lost quorum.
-require_no_quorum() {
-  accepts "$(host_of "$client_url")" "$(port_of "$client_url")" || return 0
+has_own_quorum() {
+  accepts "$(host_of "$client_url")" "$(port_of "$client_url")" || return
   require_certificates
   [[ -n $etcdctl ]] || find_etcdctl || require_tools etcdctl
-  if has_quorum "$client_url"; then
+  has_quorum "$client_url"
+}
+
+require_no_quorum() {
+  if has_own_quorum; then
     fail "etcd has a quorum here, so there is nothing to rebuild." \
       "If its data is wrong, restore a backup: $SELF plan"
   fi

@@ -1,31 +1,20 @@
 
-# --- This node's manifests and processes ---
-
-manifest() { if [[ -f $LIVE/$1.yaml ]]; then say "$LIVE/$1.yaml"; else say "$PARKED/$1.yaml"; fi; }
-
-# flag POD NAME
-flag() { sed -n "s/^ *- [\"']\{0,1\}--$2=//p" "$(manifest "$1")" | tail -n 1 | sed "s/[\"' ]*\$//"; }
-
-image_of() { sed -n 's/^[ -]*image: *//p' "$(manifest "$1")" | sed -n 1p | tr -d "\"' "; }
-
-image_tag() { image_of "$1" | sed 's/@.*//; s/.*://'; }
-
-# kubeadm writes the name of a volume or mount at most two lines below its path.
-data_volume() {
-  { grep -B 2 'name: etcd-data$' "$(manifest etcd)" || true; } | sed -n "s/^[ -]*$1: //p" | tail -n 1
-}
+# --- This node and its processes ---
 
 is_kubeadm_node() {
   [[ $(value "$BACKUPS/cluster.info" stacked) != false ]] &&
     [[ -f $(manifest etcd) && -f $(manifest kube-apiserver) ]]
 }
 
+# read_node [or-saved]
 read_node() {
   [[ ! -f $BACKUPS/cluster.info ]] || require_format "$BACKUPS/cluster.info" "Copy it from another node."
   is_kubeadm_node || fail "etcd is external, or $LIVE has no etcd.yaml and kube-apiserver.yaml." \
     "For external etcd, \"$SELF plan\" prints the steps. On a new machine, run kubeadm first." \
     "If kubeadm's files are in another directory, set KUBERNETES_DIR."
-  local yaml folder mount
+  local yaml name
+  read_manifest etcd "$@"
+  read_manifest kube-apiserver "$@"
   yaml=$(manifest etcd)
   member=$(flag etcd name)
   peer_urls=$(flag etcd initial-advertise-peer-urls)
@@ -41,15 +30,26 @@ read_node() {
   case $api_host in '' | 0.0.0.0 | ::) api_host=$(flag kube-apiserver advertise-address) ;; esac
   api_host=${api_host:-$(host_of "$client_url")}
 
-  [[ -z $(flag etcd wal-dir) ]] || fail "$yaml has --wal-dir, which this script does not support." \
-    "Restore by hand with etcdutl snapshot restore --wal-dir."
-  folder=$(flag etcd data-dir)
-  mount=$(data_volume mountPath)
-  data=$(data_volume path)
-  [[ $data == /* && -n $mount && $folder/ == "${mount%/}"/* ]] ||
-    fail "in $yaml, --data-dir is not inside a hostPath volume named etcd-data." \
-      "Give the volume with etcd's data that name, as kubeadm does."
-  data=${data%/}${folder#"${mount%/}"}
+  # By these two, the script knows the processes.
+  etcd_argument=--initial-advertise-peer-urls=$peer_urls
+  api_argument=--advertise-address=$(flag kube-apiserver advertise-address)
+  [[ $api_argument != *= ]] || api_argument=--etcd-servers=$(flag kube-apiserver etcd-servers)
+  [[ $api_argument != *= ]] || fail "$(manifest kube-apiserver) lacks --etcd-servers." "Add the flag in the form --name=VALUE."
+  name="$member $client_url $etcd_argument $api_argument $api_host $api_port $(flag etcd data-dir)"
+  [[ ! $name =~ \$\([^\)]*\) ]] || fail "a flag of etcd or the API server has the variable ${BASH_REMATCH[0]}." \
+    "Write its value into the manifest in ${yaml%/*}."
+
+  for name in wal-dir config-file; do
+    [[ -z $(places_of "$name") ]] || fail "$yaml sets --$name, which this script does not support." \
+      "Restore by hand with etcdutl snapshot restore."
+  done
+  data=$(host_path etcd "$(flag etcd data-dir)") ||
+    fail "in $yaml, --data-dir is missing or not inside a hostPath volume." "Give it an absolute path in such a volume."
+  for name in member/snap member/wal; do
+    [[ $(host_path etcd "$(flag etcd data-dir)/$name") == "$data/$name" ]] ||
+      fail "in $yaml, another volume is mounted inside --data-dir, which this script does not support." \
+        "Restore by hand with etcdutl snapshot restore."
+  done
   staging=$data/mainstay-restore
 }
 
@@ -60,7 +60,7 @@ require_programs() {
   done
 }
 
-# Takes the lock too, which ends with the process.
+# prepare_change [or-saved] takes the lock too, which ends with the process.
 prepare_change() {
   require_programs awk df du flock grep od sed sha256sum stat sync timeout
   [[ ! -d $KUBERNETES_DIR || -w $KUBERNETES_DIR && -r $HERE ]] ||
@@ -69,54 +69,43 @@ prepare_change() {
     exec 9<"$KUBERNETES_DIR"
     flock -w 6 9 || fail "another restore command is running on this node." "Wait for it to finish."
   fi
-  read_node
+  read_node "$@"
   require_listed
   # A run that was killed may have left them.
   remove_copied_tools
   trap remove_copied_tools EXIT
 }
 
-# Prints one argument by which to know etcd, and one for the API server.
-pod_arguments() {
-  local api
-  api=--advertise-address=$(flag kube-apiserver advertise-address)
-  [[ $api != *= ]] || api=--etcd-servers=$(flag kube-apiserver etcd-servers)
-  say "--initial-advertise-peer-urls=$peer_urls" "$api"
+# kubelet start|restart
+kubelet() {
+  timeout "$STOP_LIMIT" systemctl "$1" kubelet 9<&- ||
+    warn "\"systemctl $1 kubelet\" failed. Do that yourself."
 }
 
-# The kubelet reads every file whose name has no leading dot, so a copy would start the pod again.
-require_no_copies() {
-  local file copies=()
-  for file in "$LIVE"/*; do
-    [[ -f $file && $file != "$LIVE/etcd.yaml" && $file != "$LIVE/kube-apiserver.yaml" ]] || continue
-    if grep -qE "^  name: [\"']?(etcd|kube-apiserver)[\"']? *\$" "$file" ||
-      grep -qwF -e "$(pod_arguments)" "$file"; then
-      copies+=("$file")
-    fi
-  done
-  ((${#copies[@]} == 0)) || fail "the kubelet would start etcd or the API server again from ${copies[*]}." \
-    "Nothing was changed. Move each copy out of $LIVE, and run this command again."
-}
-
-# "stop --for" stops the kubelet, and so does the printed plan of an earlier Mainstay.
-start_kubelet() {
-  timeout "$STOP_LIMIT" systemctl start kubelet 9<&- ||
-    warn '"systemctl start kubelet" failed. If the kubelet is stopped, start it now.'
-}
-
-# Prints the IDs of the processes that have one of the arguments. grep gets them on its input,
-# because it would otherwise find itself.
+# processes --NAME=VALUE... prints the IDs of the processes that have one of the flags, in any form.
+# grep gets the values on its input, because it would otherwise find itself.
 processes() {
-  local files=(/proc/[0-9]*/cmdline)
-  say "$@" | { grep -lszxF --file=- -- "${files[@]}" || true; } | cut -d / -f 3
+  local files=("$PROC"/[0-9]*/cmdline) file words wanted name
+  say "${@#*=}" | { grep -lsF --file=- -- "${files[@]}" /dev/null || true; } | while read -r file; do
+    words=$(tr '\0' '\n' 2>/dev/null <"$file") || continue
+    for wanted; do
+      name=${wanted%%=*}
+      if [[ $words$'\n' =~ $'\n'--?"${name#--}"[=$'\n']"${wanted#*=}"$'\n' ]]; then
+        file=${file%/*}
+        say "${file##*/}"
+        break
+      fi
+    done
+  done
 }
 
 # The kubelet can start a container once more before it notices that the manifest is gone.
 end_processes() {
-  local start=$SECONDS quiet=0 signal=TERM pids arguments
-  arguments=$(pod_arguments)
+  local start=$SECONDS quiet=0 signal=TERM pids
+  # It has had the time for that if the manifests were moved a while ago.
+  (($(date +%s) - $(stat -c %Z "$PARKED"/{etcd,kube-apiserver}.yaml | sort -n | tail -n 1) < 5)) || quiet=6
   while ((quiet <= 6)); do
-    mapfile -t pids < <(processes "$arguments")
+    mapfile -t pids < <(processes "$etcd_argument" "$api_argument")
     if ((${#pids[@]} == 0)); then
       quiet=$((quiet + 1))
     else
@@ -134,12 +123,15 @@ end_processes() {
   done
 }
 
+is_stopped() { [[ ! -f $LIVE/etcd.yaml || ! -f $LIVE/kube-apiserver.yaml ]]; }
+
 # Stops both pods, also beyond a reboot.
 park() {
   local pod
   say "Stopping etcd and the API server ..."
   mkdir -p "$PARKED"
   for pod in kube-apiserver etcd; do
+    save_parsed "$pod"
     [[ ! -f $LIVE/$pod.yaml ]] || mv "$LIVE/$pod.yaml" "$PARKED/$pod.yaml"
   done
   sync "$LIVE" "$PARKED"
@@ -169,28 +161,32 @@ log_remedy() {
   say "Check that the kubelet runs, and read /var/log/pods/kube-system_$1-*. Then run this command again."
 }
 
+# await_process POD ARGUMENT
+# A kubelet that has reached no API server since its start never ends a removed pod, and so never
+# starts its successor. Another one may be in a back-off of five minutes. A restart ends both.
+await_process() {
+  local start=$SECONDS
+  until [[ -n $(processes "$2") ]]; do
+    if ((SECONDS - start >= KUBELET_LIMIT)); then
+      say "The kubelet has not started $1 within $KUBELET_LIMIT s. Restarting the kubelet ..."
+      kubelet restart
+      return
+    fi
+    sleep 0.3
+  done
+}
+
 start_etcd() {
   unpark etcd
-  start_kubelet
+  # "stop --for" has stopped it.
+  kubelet start
+  await_process etcd "$etcd_argument"
 }
 
 start_api_server() {
   unpark kube-apiserver
+  # restore-cluster.sh lets the next node rejoin when it sees this line.
+  say "etcd works here. Starting the API server ..."
+  await_process kube-apiserver "$api_argument"
   wait_for "$START_LIMIT" "the API server" "$(log_remedy kube-apiserver)" api_ready
-}
-
-# The new flags follow --initial-advertise-peer-urls, because the old ones may be missing.
-write_initial_cluster() {
-  local yaml=$PARKED/etcd.yaml
-  cp -p "$yaml" "$yaml.new"
-  cluster=$initial_cluster awk '
-    /^ *- .?--(initial-cluster=|initial-cluster-state=|force-new-cluster)/ { next }
-    { print }
-    /^ *- .?--initial-advertise-peer-urls=/ {
-      item = substr($0, 1, index($0, "-") + 1)
-      print item "--initial-cluster=" ENVIRON["cluster"]
-      print item "--initial-cluster-state=existing"
-    }' "$yaml" >"$yaml.new"
-  sync "$yaml.new"
-  mv "$yaml.new" "$yaml"
 }

@@ -25,14 +25,14 @@ use_tools() {
   etcdctl=$1/etcdctl
 }
 
-# programs_of ARGUMENT DATA_FOLDER prints the folder of the etcd that runs with both.
+# etcd_process ARGUMENT DATA_FOLDER prints the ID of the etcd that runs with both.
 # Any user can start a process with that argument, but only etcd has the database open.
-programs_of() {
-  local pid file program
+etcd_process() {
+  local pid file
   for pid in $(processes "$1"); do
-    for file in /proc/"$pid"/fd/*; do
-      if [[ $file -ef $2/member/snap/db ]] && program=$(readlink "/proc/$pid/exe"); then
-        say "/proc/$pid/root${program%/*}"
+    for file in "$PROC/$pid"/fd/*; do
+      if [[ $file -ef $2/member/snap/db ]]; then
+        say "$pid"
         return
       fi
     done
@@ -40,7 +40,13 @@ programs_of() {
   return 1
 }
 
-programs_of_member() { programs_of "--initial-advertise-peer-urls=$peer_urls" "$data"; }
+# programs_of ARGUMENT DATA_FOLDER prints the folder of that etcd.
+programs_of() {
+  local pid program
+  pid=$(etcd_process "$@") && program=$(readlink "$PROC/$pid/exe") && say "$PROC/$pid/root${program%/*}"
+}
+
+programs_of_member() { programs_of "$etcd_argument" "$data"; }
 
 # Changes nothing, so the result may last only as long as the member runs.
 find_etcdctl() {
@@ -55,7 +61,15 @@ copy_tools() {
   cp "$1/etcdctl" "$COPIED_TOOLS/"
 }
 
-remove_copied_tools() { rm -rf "$TOOLS_POD" "$COPIED_TOOLS" "$data/mainstay-tools"; }
+# A kubelet that has reached no API server would leave the pod running.
+remove_copied_tools() {
+  local pid scratch=$data/mainstay-tools
+  rm -f "$TOOLS_POD"
+  if [[ -d $scratch ]] && pid=$(etcd_process --listen-peer-urls=unix://peer:0 "$scratch/data"); then
+    kill -s KILL "$pid" || true
+  fi
+  rm -rf "$COPIED_TOOLS" "$scratch"
+}
 
 # A static pod needs nothing but the kubelet. The image may have no shell, so an empty etcd without
 # any port keeps the container running.
@@ -88,7 +102,7 @@ spec:
     - --initial-cluster=$name=unix://peer:0
 YAML
   mv "$COPIED_TOOLS/pod.yaml" "$TOOLS_POD" || return
-  start_kubelet
+  kubelet start
   (wait_for "$START_LIMIT" "a pod with the tools of $1" "$(log_remedy "$name")" \
     programs_of "--name=$name" "$scratch/data") &&
     folder=$(programs_of "--name=$name" "$scratch/data") && copy_tools "$folder" && rm "$TOOLS_POD"

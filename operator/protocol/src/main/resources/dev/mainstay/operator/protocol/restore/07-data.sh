@@ -13,6 +13,8 @@ readonly OWN_DATA=member-data
 
 journal() { value "$JOURNAL" "$1"; }
 
+journal_folder() { [[ ! -f $JOURNAL ]] || sed -n 's/^folder=//p' "$JOURNAL"; }
+
 journal_is() { [[ $(journal command) == "$1" && $(journal step) == "$2" ]]; }
 
 # Prints nothing if the last command has finished.

@@ -24,6 +24,7 @@ list_backups() {
     oldest=$(past_backups | sed -n 1p)
     [[ -z $oldest ]] || say "The backups on this node go back to $(info "$oldest" time)."
   fi
+  name_newer_backup "$(newest_backup)"
   say "Other control-plane nodes may have newer backups. Run $SELF there too."
 }
 
@@ -51,11 +52,13 @@ own_revision() {
 
 # Says whether this node's data or its newest backup loses less.
 compare_sources() {
-  local backup own saved
+  local backup own saved newer
   local rebuild="use this member's data (\"rebuild\"). That loses what only the other members had."
   backup=$(newest_backup)
   local now="restore $backup (\"now\")."
   [[ -z $backup ]] || now+=" That loses the last $(age "$backup")."
+  newer=$(newer_elsewhere "$backup")
+  [[ -z $newer ]] || now="restore ${newer% *} on ${newer#* } (\"now\"), or else $backup here."
   if [[ ! -f $data/member/snap/db && -z $backup ]]; then
     say "2. This node has neither data nor a backup. Run $SELF on the others."
   elif [[ ! -f $data/member/snap/db ]]; then
@@ -92,7 +95,7 @@ advise() {
       say "This node is stopped. After a restore there, it needs \"rejoin\"; otherwise \"start\"."
     return
   fi
-  others=$(other_members '' | awk '!seen[$2]++ { printf "%s%s", (n++ ? ", " : ""), $1 }')
+  others=$(other_names ', ')
   say "This node sees no etcd quorum. Use the first possible option; it loses the least data:" \
     "1. Start the members with the data they have${others:+ (the others are $others)}. That loses nothing."
   [[ -f $LIVE/etcd.yaml ]] || say "   This node was stopped. \"$SELF start\" starts it again."
@@ -115,6 +118,8 @@ command_list() {
   if [[ -n $(unfinished_command) ]]; then
     report_unfinished
   elif is_kubeadm_node; then
+    [[ ! -f $RECORD ]] ||
+      say "This node's data stems from the restore of $(record time) on $(record node)."
     # The list is of use also with a manifest that this script refuses.
     (advise) || true
   fi

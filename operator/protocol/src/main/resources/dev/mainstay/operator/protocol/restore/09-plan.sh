@@ -14,6 +14,7 @@ print_steps() {
 plan_kubeadm() {
   local name=${1:-NAME} doubt
   doubt=$(doubt_about "$1")
+  [[ -n $doubt || -z $(newer_elsewhere "$1") ]] || doubt="this node's newest one loses more than necessary"
   if [[ -n $doubt ]]; then
     say "Choose the backup yourself: $doubt." ""
     name=NAME
@@ -76,6 +77,7 @@ command_plan() {
   else
     say "There is no backup on this node. Copy NAME.db and NAME.info to $BACKUPS."
   fi
+  name_newer_backup "$backup"
   say "Other nodes may have newer backups: use the plan of the node with the newest one." \
     "If the members still have good data, start them instead. That loses nothing." ""
   if is_kubeadm_node; then

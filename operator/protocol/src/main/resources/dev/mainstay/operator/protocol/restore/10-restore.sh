@@ -1,12 +1,19 @@
 
 # --- "restore stop", "restore now" and "restore rebuild" ---
 
+cluster_name() {
+  local name
+  name=$(local_kubectl config view --kubeconfig "$KUBERNETES_DIR/admin.conf" -o 'jsonpath={.clusters[0].name}' 2>/dev/null) || name=''
+  harmless <<<"${name:-kubernetes}"
+}
+
+# It comes after all checks, so a dry run ends here.
 confirm() {
-  local name='' answer=''
-  [[ ! -r $KUBERNETES_DIR/admin.conf ]] ||
-    name=$(sed -n '/^clusters:/,/^[a-z]/s/^[ -] name: *//p' "$KUBERNETES_DIR/admin.conf" |
-      sed -n 1p | tr -d "\"'")
-  printf "To continue, type the cluster's name (%s): " "${name:=kubernetes}"
+  local name answer=''
+  if $dry_run; then exit 0; fi
+  $ask || return 0
+  name=$(cluster_name)
+  printf "To continue, type the cluster's name (%s): " "$name"
   read -r answer || true
   [[ $answer == "$name" ]] || fail "that is not the cluster's name. Nothing was changed." \
     "Run this command again and type \"$name\", or add --yes."
@@ -34,13 +41,15 @@ command_stop() {
     "To start them again as they were, run: $SELF start"
 }
 
-# Sets $named, $ask and $gone.
+# Sets $named, $ask, $dry_run, $after and $gone.
 read_options() {
   local argument
-  named='' ask=true
+  named='' ask=true dry_run=false after=''
   for argument; do
     case $argument in
       --yes) ask=false ;;
+      --dry-run) dry_run=true ;;
+      --after=?*) after=${argument#*=} ;;
       --gone=*) gone+=" $(host_of "${argument#*=}:")" ;;
       -*) fail "unknown option $argument." "See: $SELF help" ;;
       *)
@@ -51,15 +60,39 @@ read_options() {
   done
 }
 
+# Another person, or a run whose connection has dropped, may have restored since the caller looked.
+require_no_later_restore() {
+  local last
+  last=$(record time)
+  [[ -z $after || $after == "${last:-none}" ]] ||
+    fail "this node's last restore is ${last:-none}, and not $after. Nothing was changed." "Look at the cluster again: $SELF"
+}
+
+runs_restored_data() {
+  etcd_process "$etcd_argument" "$data" && return
+  if [[ -n $(processes "$etcd_argument") ]]; then say "etcd runs, but not on that data"; else say "etcd does not run"; fi
+  return 1
+}
+
+require_restored_etcd() {
+  wait_for "$OPEN_LIMIT" "etcd to open the restored data in $data" \
+    "$(log_remedy etcd)"$'\n'"To put the old data back, run \"$SELF undo\" on every node." runs_restored_data
+}
+
 # start_restored BACKUP WHAT
 start_restored() {
   local others
+  if $dry_run; then exit 0; fi
   sync "$data"
   step start
   rm -rf "$staging"
 
   start_etcd
+  require_restored_etcd
   wait_for "$START_LIMIT" etcd "$(log_remedy etcd)" etcd_reads_without_alarm
+  # Another etcd may have answered in place of one that has crashed.
+  require_restored_etcd >/dev/null
+  write_record "$1"
   start_api_server
   say "" "Restored $2. The API works again, and this node is the only etcd member."
   others=$(on_other_nodes "$1" "$SELF rejoin $(host_of "$client_url")")
@@ -73,6 +106,7 @@ start_restored() {
 swap_in_backup() {
   is_backup "$backup" || fail "$backup_dir does not have both $backup.db and $backup.info." \
     "$SELF lists the backups."
+  require_no_later_restore
   say "Checking $backup ..."
   verify_backup "$backup"
   compare_fingerprints "$backup"
@@ -83,11 +117,12 @@ swap_in_backup() {
   require_tools restore
   say "The cluster rolls back to $(info "$backup" time) and loses all changes of the last $(age "$backup")." \
     "Pods that were created since then are killed. Volumes that were created since then are orphaned."
+  name_newer_backup "$backup"
   if journal_is now 'done'; then
     warn "the restore of $(journal backup) that began here at $(journal stamp) has finished." \
       "This would be another one. If the other nodes are still stopped, they need \"rejoin\"."
   fi
-  if $ask; then confirm; fi
+  confirm
 
   choose_stamp
   if in_swap; then step prepare; fi
@@ -126,7 +161,7 @@ find_backup() {
     fi
   elif [[ $(unfinished_command) == now ]]; then
     backup=$(journal backup)
-    folder=$(sed -n 's/^folder=//p' "$JOURNAL")
+    folder=$(journal_folder)
     require_no_newer_choice "${folder:-$backup_dir}"
   fi
   [[ -z $folder ]] || backup_dir=$(readlink -m "$folder")
@@ -152,6 +187,7 @@ swap_in_own_data() {
   local file=$data/member/snap/db revision option
   local remedy="The data is unchanged. Use another node or a backup, or start etcd again with: $SELF undo"
   option=--for=$(host_of "$client_url")
+  require_no_later_restore
   choose_stamp
   [[ -e $data/member ]] || ! in_swap || file=$data/member.before-$stamp/snap/db
   [[ -f $file ]] || fail "this node has no etcd data: $file is missing." "Use another node or a backup."
@@ -164,7 +200,7 @@ swap_in_own_data() {
   require_tools restore
   say "The new cluster has the data of $member, and loses what only the other members had." \
     "They must be off or stopped: a network partition looks the same from here."
-  if $ask; then confirm; fi
+  confirm
 
   begin now prepare "$OWN_DATA"
   park

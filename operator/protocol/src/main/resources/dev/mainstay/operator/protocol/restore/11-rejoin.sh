@@ -34,6 +34,7 @@ join_as_learner() {
     wait_for "$CALL_LIMIT" "the removal of the earlier learner" "$remedy" remove_learner
   wait_for "$CALL_LIMIT" "$first to add $member as a learner" "$remedy" add_learner
   load_member_list
+  wait_for "$CALL_LIMIT" "the record of the restore" "$remedy" copy_record >/dev/null
   write_initial_cluster
   step start
 }

@@ -4,6 +4,7 @@
 start_pods() {
   start_etcd
   unpark kube-apiserver
+  await_process kube-apiserver "$api_argument"
 }
 
 # After a restore on another node, two stopped members would come back as a second cluster.
@@ -24,7 +25,13 @@ require_still_member() {
 }
 
 command_start() {
-  prepare_change
+  # Nothing is stopped but perhaps the kubelet, so no check needs the manifests.
+  if [[ -z $kubectl ]] && ! is_stopped; then
+    kubelet start
+    say "The kubelet starts etcd and the API server. The data is unchanged."
+    return
+  fi
+  prepare_change or-saved
   [[ -z $(unfinished_command) ]] || report_unfinished
   if [[ ! -f $LIVE/etcd.yaml ]]; then
     [[ -d $data/member ]] ||
@@ -71,6 +78,7 @@ put_back() {
   say "Rolling back to the data from $(changed_at "$old/snap/db") ..."
   begin undo swap
   park
+  rm -f "$RECORD"
   set_aside "member.undone-$(new_stamp)"
   mv -T "$old" "$data/member"
   sync "$data"
@@ -79,7 +87,7 @@ put_back() {
 command_undo() {
   [[ $# -le 1 && ${1:-0} =~ ^[0-9TZ]+$ ]] ||
     fail "undo takes at most one timestamp, such as 20261227T091500Z." "See: $SELF help"
-  prepare_change
+  prepare_change or-saved
   stamp=${1:-$(journal stamp)}
   if [[ $stamp != "$(journal stamp)" ]] || ! nothing_to_put_back; then
     put_back "$@"

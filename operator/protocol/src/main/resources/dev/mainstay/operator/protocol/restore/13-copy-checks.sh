@@ -57,11 +57,11 @@ require_room_for_copy() {
 # So the process must also listen on the API's port of the host, as the manifest's user.
 api_server_program() {
   local pid user sockets tables=(/proc/net/tcp*)
-  user=$(sed -n 's/^ *runAsUser: *//p' "$(manifest kube-apiserver)" | sed -n 1p)
+  user=${settings[kube-apiserver user]:-}
   sockets=$(awk -v port="$(printf ':%04X$' "$api_port")" -v user="${user:-0}" \
     '$2 ~ port && $4 == "0A" && $8 == user { print "socket:[" $10 "]" }' "${tables[@]}")
   [[ -n $sockets ]] || return 1
-  for pid in $(processes "$(pod_arguments | tail -n 1)"); do
+  for pid in $(processes "$api_argument"); do
     if grep -qxF "$sockets" <<<"$(cd "/proc/$pid/fd" && readlink -- *)"; then
       say "/proc/$pid/exe"
       return

@@ -62,7 +62,7 @@ isolated() (
     env -i PATH="$PATH" HOME="$COPY_RUN" KUBECONFIG="$COPY_RUN/kubeconfig" "$@"
 )
 
-copy_kubectl() { isolated timeout --foreground "$COPY_LIMIT" kubectl "$@"; }
+copy_kubectl() { isolated timeout --foreground "$COPY_LIMIT" "$kubectl" "$@"; }
 
 # The last lines of a file, which may quote the backup.
 last_words() { tail -n "$2" "$1" | cut -c 1-400 | tr -c '[:print:]\n' '?'; }
@@ -82,36 +82,23 @@ await_copy() {
   done
 }
 
-# Prints where the host has a path of the API server's container. People add these volumes by hand,
-# in any style of YAML, so kubectl reads them.
-host_path() {
-  # shellcheck disable=SC2016 # These are variables of the template.
-  copy_kubectl patch --local -f - --type merge -p '{}' -o go-template='
-    {{- range $m := (index .spec.containers 0).volumeMounts}}{{range $.spec.volumes}}
-    {{- if and .hostPath (eq .name $m.name)}}{{$m.mountPath}}|{{.hostPath.path}}{{with $m.subPath}}/{{.}}{{end}}{{"\n"}}
-    {{- end}}{{end}}{{end}}' <"$(manifest kube-apiserver)" | path=$1 awk -F '|' '
-    BEGIN { found = path = ENVIRON["path"] }
-    { sub("/$", "", $1) }
-    index(path "/", $1 "/") == 1 && length($1) > longest { longest = length($1); found = $2 substr(path, longest + 1) }
-    END { print found }'
-}
-
 # Writes the configuration for the copy, with the host's paths of KMS sockets.
 prepare_encryption() {
-  local file=$encryption_config own=$COPY_RUN/encryption rest text='' socket endpoint=$'unix://(/[^]["\',}[:space:]]+)'
+  local file=$encryption_config own=$COPY_RUN/encryption rest text='' socket endpoint='unix://(/[^"]+)'
   if [[ -z $file ]]; then
     file=$(flag kube-apiserver encryption-provider-config)
-    [[ -z $file ]] || file=$(host_path "$file")
+    [[ -z $file ]] || file=$(api_server_path "$file")
     compare_fingerprint "$backup" encryption-sha256 "the encryption configuration" "$file" "$OLD_KEY_REMEDY"
   fi
-  rest=$(head -c "$MIB" -- "${file:-/dev/null}" | sed '/^ *#/d') ||
+  rest=''
+  [[ -z $file ]] || rest=$(convert "$file" json) ||
     fail "cannot read the encryption configuration $file." "Name the file with --encryption-config FILE."
   while [[ $rest =~ $endpoint ]]; do
     socket=${BASH_REMATCH[1]}
     text+=${rest%%"unix://$socket"*} rest=${rest#*"unix://$socket"}
     [[ $socket != /@* ]] || fail "$file names the abstract socket ${socket#/}, which the isolated copy cannot reach." \
       "Let the KMS plugin listen on a file too, and name that in a copy of the configuration: --encryption-config FILE"
-    socket=$(host_path "$socket")
+    socket=$(api_server_path "$socket")
     [[ -S $socket ]] || warn "the KMS plugin's socket $socket is missing, so what it has encrypted is unreadable."
     text+=unix://$socket
   done
@@ -176,7 +163,7 @@ start_copy_api_server() {
 # start_copy COMMAND [PROGRAM] serves $backup to copy_kubectl until the script ends.
 start_copy() {
   require_stacked_etcd "$1"
-  require_programs "${@:2}" kubectl ip unshare nsenter nice awk df flock grep od sed sha256sum stat timeout
+  require_programs "${@:2}" ip unshare nsenter nice awk df flock grep od sed sha256sum stat timeout
   [[ -w ${COPY_RUN%/*} ]] || fail "no permission to write to ${COPY_RUN%/*}." "Run this command as root."
   [[ $COPY_DIR == /* && -d $COPY_DIR ]] || fail "COPY_DIR ($COPY_DIR) is not the absolute path of a directory." "Correct it."
   read_node

@@ -2,6 +2,7 @@
 main() {
   local command=${1:-list}
   gone='' stamp='' etcdctl='' restorer='' backup_dir=$BACKUPS
+  find_kubectl || true
   trap 'unexpected "$LINENO" "$BASH_COMMAND"' ERR
   (($# == 0)) || shift
   case $command in
@@ -9,7 +10,7 @@ main() {
       (($# == 0)) || fail "$command takes no arguments." "See: $SELF help"
       "command_$command"
       ;;
-    stop | now | rebuild | rejoin | undo | etcdctl | read | export) "command_$command" "$@" ;;
+    stop | now | rebuild | rejoin | undo | etcdctl | facts | read | export) "command_$command" "$@" ;;
     help | -h | --help) usage ;;
     *) fail "unknown command \"$command\"." "See: $SELF help" ;;
   esac
