@@ -3,7 +3,7 @@ FROM debian:trixie-slim AS packages
 RUN apt-get update \
     && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       bird2 ca-certificates conntrack containerd containernetworking-plugins curl ethtool iproute2 \
-      iptables iputils-arping iputils-ping jq kmod nftables openssl procps runc socat strace tcpdump \
+      iptables iputils-arping iputils-ping jq kmod nftables openssh-server openssl procps runc socat strace sudo tcpdump \
     && rm -rf /var/lib/apt/lists/*
 
 FROM mainstay/lab-kubernetes:$TAG AS kubernetes

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.ClusterRestore;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.bench.result.BackupSection;
 import dev.mainstay.e2e.bench.result.BenchFiles;
@@ -53,6 +54,7 @@ public final class BackupBenchMain {
   private final Mainstay mainstay = Mainstay.start("bench-backup");
   private final KubeadmCluster cluster = mainstay.cluster();
   private final BackupGuide guide = new BackupGuide(mainstay);
+  private final ClusterRestore admin = ClusterRestore.from(cluster, cluster.nodes().getFirst());
   private int batches;
 
   private BackupBenchMain() {}
@@ -136,10 +138,27 @@ public final class BackupBenchMain {
     }
     long elections = member(any).path("raftTerm").asLong() - term;
     long memory = memoryMiB();
-    return new BackupSection.Row(
-        backups, memory, failed, elections, Stream.generate(this::restore).limit(RUNS).toList());
+    List<BackupSection.Restore> restores = Stream.generate(this::restore).limit(RUNS).toList();
+    return new BackupSection.Row(backups, memory, failed, elections, restores);
   }
 
+  private long restoreWithOneCommand() {
+    String backup = Objects.requireNonNull(guide.status().last()).name();
+    guide.destroyAllData();
+    long start = System.nanoTime();
+    System.out.println(admin.run(admin.restoreOf(backup)).orThrow("the one command"));
+    long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+    settle();
+    return millis;
+  }
+
+  private void settle() {
+    var _ = guide.takeNow(); // the status is current again when a leader has answered this
+    mainstay.awaitSettled(3, 1, LIMIT);
+    cluster.nodes().forEach(n -> cluster.exec(n, "sh", "-c", "rm -r /var/lib/etcd/member.*"));
+  }
+
+  /** Restores twice: with the commands for single nodes, and with that for the whole cluster. */
   private BackupSection.Restore restore() {
     LabNode node = cluster.node(Objects.requireNonNull(guide.status().last()).node());
     guide.destroyAllData();
@@ -163,9 +182,11 @@ public final class BackupBenchMain {
     Duration api = Duration.ofNanos(System.nanoTime() - start);
     guide.rejoin(node);
     Duration voters = Duration.ofNanos(System.nanoTime() - start);
-    var _ = guide.takeNow(); // the status is current again when a leader has answered this
-    mainstay.awaitSettled(3, 1, LIMIT);
-    return new BackupSection.Restore(api.toMillis(), voters.toMillis());
+    settle();
+    var times =
+        new BackupSection.Restore(api.toMillis(), voters.toMillis(), restoreWithOneCommand());
+    System.out.println(times);
+    return times;
   }
 
   private long memoryMiB() {

@@ -18,14 +18,14 @@ public final class BackupSection {
       List<Restore> restores) {}
 
   /** The times from the first command of a restore. */
-  public record Restore(long apiMillis, long votersMillis) {}
+  public record Restore(long apiMillis, long votersMillis, long oneCommandMillis) {}
 
   public static Table table(List<Row> rows, Machine machine) {
     Table table =
         Table.of(
             "backups",
             "database | backups | save | restore | compare | memory | failed writes"
-                + " | changes of the leader | API back | three voters | restores");
+                + " | changes of the leader | API back | three voters | with one command | restores");
     for (Row row : rows) {
       table =
           table.withRow(
@@ -39,6 +39,7 @@ public final class BackupSection {
               row.elections(),
               median(row.restores(), Restore::apiMillis),
               median(row.restores(), Restore::votersMillis),
+              median(row.restores(), Restore::oneCommandMillis),
               row.restores().size());
     }
     return table.measuredWith("bench-backup", machine.text());
