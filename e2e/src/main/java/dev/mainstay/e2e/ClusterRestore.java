@@ -21,7 +21,7 @@ public record ClusterRestore(KubeadmCluster cluster, LabNode client, Guide page)
   private static final String USER =
       """
       useradd --create-home --password '*' admin
-      mkdir ~admin/.ssh && echo '%s' >~admin/.ssh/authorized_keys
+      mkdir ~admin/.ssh && echo 'PUBLIC_KEY' >~admin/.ssh/authorized_keys
       echo 'admin ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/admin
       """;
 
@@ -45,7 +45,7 @@ public record ClusterRestore(KubeadmCluster cluster, LabNode client, Guide page)
     String key = restore.page.run(KEY + "cat ~/.ssh/id_ed25519.pub", client).strip();
     cluster.copy(client, Checkout.root().resolve("support/restore-cluster.sh"), "/support");
     for (LabNode node : cluster.controlPlaneNodes()) {
-      var _ = restore.page.run(USER.formatted(key), node);
+      var _ = restore.page.run(USER.replace("PUBLIC_KEY", key), node);
       restore.startSshd(node);
       var _ =
           restore.page.run(
