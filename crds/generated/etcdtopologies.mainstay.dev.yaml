@@ -497,6 +497,10 @@ spec:
                           description: When a pod last checked the node's backup directory.
                           maxLength: 40
                           type: string
+                        clusterID:
+                          description: "etcd cluster ID at the last check; absent if the node's member did not participate then. A restore changes the ID, and the node is checked again."
+                          pattern: "^[0-9a-f]{16}$"
+                          type: string
                         count:
                           description: Number of verified backups on the node.
                           maximum: 1000000.0

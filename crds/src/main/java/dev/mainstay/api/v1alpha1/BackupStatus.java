@@ -1,9 +1,11 @@
 package dev.mainstay.api.v1alpha1;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import java.util.List;
@@ -160,7 +162,13 @@ public record BackupStatus(
               "Image of the node's etcd member, if it lacks the tools for a restore.")
           @Nullable String unusableImage,
       @JsonPropertyDescription("What problem says, for programs; absent without a problem.")
-          @Nullable BackupProblem problemDetails) {}
+          @Nullable BackupProblem problemDetails,
+      @JsonProperty("clusterID")
+          @Pattern("^[0-9a-f]{16}$")
+          @JsonPropertyDescription(
+              "etcd cluster ID at the last check; absent if the node's member did not"
+                  + " participate then. A restore changes the ID, and the node is checked again.")
+          @Nullable String clusterId) {}
 
   /** A step that has failed. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -121,7 +121,8 @@ public final class BackupLedger {
             old.oldestTime(),
             old.provenTools(),
             image,
-            old.problemDetails());
+            old.problemDetails(),
+            old.clusterId());
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -155,7 +156,8 @@ public final class BackupLedger {
     return status.nodes().stream()
         .filter(n -> n.name().equals(task.node()))
         .findFirst()
-        .orElse(new NodeBackups(task.node(), time, null, 0, null, null, null, null, null, null));
+        .orElse(
+            new NodeBackups(task.node(), time, null, 0, null, null, null, null, null, null, null));
   }
 
   private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {
@@ -192,7 +194,8 @@ public final class BackupLedger {
         taken != null && listed ? taken.oldestTime() : before.oldestTime(),
         Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
         before.unusableImage(),
-        found.details());
+        found.details(),
+        task.joined() ? task.order().clusterId() : null);
   }
 
   private static Optional<Backup> proven(Outcome outcome) {

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next pod. One runs at a time: a backup that is due, else an upload that is missing,
- * else a look at a node whose script and tools were not checked within the interval. Beside a slow
- * upload, the pods send nothing.
+ * Chooses the next pod. One runs at a time: a backup that is due, else a look at a node that was
+ * not checked since a restore, else an upload that is missing, else a look at a node whose script
+ * and tools were not checked within the interval. Beside a slow upload, the pods send nothing.
  *
  * @param request value of the annotation that asks for a backup; null if there is none
  */
@@ -48,7 +48,7 @@ public record BackupPlanner(
   public Optional<Task> next() {
     return cluster.clusterId().isEmpty()
         ? Optional.empty()
-        : backup().or(this::upload).or(this::visit);
+        : backup().or(this::visitAfterRestore).or(this::upload).or(this::visit);
   }
 
   /** Why no backup can be taken now; empty if one can. */
@@ -91,7 +91,8 @@ public record BackupPlanner(
         request,
         comparing,
         source.databaseBytes(),
-        extraDue());
+        extraDue(),
+        joined(node));
   }
 
   /** Whether the schedule asks for a backup. */
@@ -169,7 +170,14 @@ public record BackupPlanner(
         .filter(_ -> due)
         .map(
             secret ->
-                new Task(order(last.node(), null, true), secret, null, false, last.bytes(), false));
+                new Task(
+                    order(last.node(), null, true),
+                    secret,
+                    null,
+                    false,
+                    last.bytes(),
+                    false,
+                    joined(last.node())));
   }
 
   private Optional<Task> visit() {
@@ -180,7 +188,32 @@ public record BackupPlanner(
                     .filter(n -> !Times.passed(n.checkedTime(), betweenVisits(n), now))
                     .isEmpty())
         .findFirst()
-        .map(node -> new Task(order(node, null, false), null, null, false, 0, false));
+        .map(this::visit);
+  }
+
+  private Task visit(String node) {
+    return new Task(order(node, null, false), null, null, false, 0, false, joined(node));
+  }
+
+  /**
+   * A restore rolls the status back, and gives etcd a new id. A node that has not rejoined has no
+   * static pod to take the image from, so it gets one more visit when it has. Also a visit that
+   * fails is recorded, so none repeats.
+   */
+  private Optional<Task> visitAfterRestore() {
+    return status.nodes().stream()
+        .filter(n -> cluster.ready().contains(n.name()))
+        .filter(
+            n ->
+                n.clusterId() == null
+                    ? joined(n.name())
+                    : !cluster.clusterId().equals(n.clusterId()))
+        .findFirst()
+        .map(n -> visit(n.name()));
+  }
+
+  private boolean joined(String node) {
+    return !stacked || cluster.sources().stream().anyMatch(source -> node.equals(source.node()));
   }
 
   private Duration betweenVisits(NodeBackups node) {

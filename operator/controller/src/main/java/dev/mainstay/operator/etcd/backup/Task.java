@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param comparing whether the backup is taken only to compare two members
  * @param databaseBytes decides the pod's time limit and memory
  * @param extra whether it is an {@link ExtraBackup}
+ * @param joined whether the node's member participates; always true with an external etcd
  */
 public record Task(
     BackupOrder order,
@@ -20,7 +21,8 @@ public record Task(
     @Nullable String request,
     boolean comparing,
     long databaseBytes,
-    boolean extra) {
+    boolean extra,
+    boolean joined) {
   /** Slow disks, and the file is read and written several times. */
   private static final long BYTES_PER_SECOND = 1 << 20;
 

@@ -226,7 +226,7 @@ class BackupFaultsTest {
   @Test
   void unknownImageIsReported() {
     // Given
-    cluster.pods.staticPods = false;
+    cluster.pods.withoutStaticPod = List.of("cp-1", "cp-2", "cp-3");
 
     // When, Then
     assertThat(cluster.minutes(1).condition("BackupCurrent")).contains("backup.image");

@@ -43,7 +43,7 @@ public final class BackupSamples {
             "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of());
     var outcome =
         new Outcome(
-            new Task(order, "bucket", null, false, 0, false),
+            new Task(order, "bucket", null, false, 0, false, false),
             backup.time(),
             new TakeResult(null, backup, 1, null, null, null, null, null, false, false, null),
             new SendResult(backup.name(), 300, null),

@@ -31,7 +31,8 @@ class BackupUpgradeTest {
             "provenTools",
             "unusableImage",
             "problemDetails",
-            "extraTime");
+            "extraTime",
+            "clusterID");
     cluster.settings = BackupSamples.settings("etcd:chart");
     cluster.sameProcess = true;
   }

@@ -103,12 +103,23 @@ class ChangedKeysTest {
     // When, Then
     assertThat(
             NodeProblem.of(
-                new NodeBackups("cp-1", "", null, 1, null, problem.text(), null, null, null, null)))
+                new NodeBackups(
+                    "cp-1", "", null, 1, null, problem.text(), null, null, null, null, null)))
         .isEqualTo(problem);
     assertThat(
             NodeProblem.of(
                 new NodeBackups(
-                    "cp-1", "", null, 1, null, "other words", null, null, null, problem.details())))
+                    "cp-1",
+                    "",
+                    null,
+                    1,
+                    null,
+                    "other words",
+                    null,
+                    null,
+                    null,
+                    problem.details(),
+                    null)))
         .isEqualTo(problem);
     assertThat(problem.text())
         .startsWith(

@@ -43,7 +43,7 @@ public final class FakeBackupPods implements BackupPods {
   @Nullable BackupFailure takeFailure;
   @Nullable BackupFailure sendFailure;
   boolean membersAgree = true;
-  boolean staticPods = true;
+  List<String> withoutStaticPod = List.of();
   private final Map<String, ProvenBackup> disks = new HashMap<>();
   private final Map<String, String> oldest = new HashMap<>();
   private final Map<String, ProvenBackup> outboxes = new HashMap<>();
@@ -171,7 +171,7 @@ public final class FakeBackupPods implements BackupPods {
 
   @Override
   public Optional<String> etcdImage(String node) {
-    return staticPods ? Optional.of("etcd:" + node) : Optional.empty();
+    return withoutStaticPod.contains(node) ? Optional.empty() : Optional.of("etcd:" + node);
   }
 
   private void put(String name, @Nullable Pod value) {
