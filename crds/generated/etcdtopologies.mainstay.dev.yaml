@@ -582,6 +582,10 @@ spec:
                           - sha256
                           - time
                           type: object
+                        oldData:
+                          description: Path of the oldest directory member.before-* or member.undone-* that the restore script has left in etcd's data directory; absent if none was found.
+                          maxLength: 512
+                          type: string
                         oldestTime:
                           description: When the node's oldest backup was taken.
                           maxLength: 40

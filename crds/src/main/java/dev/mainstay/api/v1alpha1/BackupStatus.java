@@ -168,7 +168,12 @@ public record BackupStatus(
           @JsonPropertyDescription(
               "etcd cluster ID at the last check; absent if the node's member did not"
                   + " participate then. A restore changes the ID, and the node is checked again.")
-          @Nullable String clusterId) {}
+          @Nullable String clusterId,
+      @Size(max = 512)
+          @JsonPropertyDescription(
+              "Path of the oldest directory member.before-* or member.undone-* that the restore"
+                  + " script has left in etcd's data directory; absent if none was found.")
+          @Nullable String oldData) {}
 
   /** A step that has failed. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

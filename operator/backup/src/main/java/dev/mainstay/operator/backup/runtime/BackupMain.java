@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.mainstay.operator.backup.folder.DiskSpace;
 import dev.mainstay.operator.backup.offsite.Sender;
 import dev.mainstay.operator.backup.take.BackupRun;
+import dev.mainstay.operator.backup.take.DataDirectory;
 import dev.mainstay.operator.backup.take.Pod;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
@@ -65,6 +66,7 @@ public final class BackupMain {
           null,
           false,
           false,
+          null,
           null);
     }
   }
@@ -99,7 +101,9 @@ public final class BackupMain {
             Path.of(PodLayout.SCRATCH),
             Path.of(PodLayout.KUBERNETES),
             Path.of(PodLayout.STORE),
-            Path.of(PodLayout.OUTBOX));
+            Path.of(PodLayout.OUTBOX),
+            new DataDirectory(
+                Path.of(PodLayout.DATA_ROOT), environment.getOrDefault(PodLayout.DATA_PATH, "")));
     var tlsFlags = new ArrayList<String>();
     Map.of("--cacert=", PodLayout.CA, "--cert=", PodLayout.CERTIFICATE, "--key=", PodLayout.KEY)
         .forEach(

@@ -39,7 +39,8 @@ final class Messages {
                 result.provenTools(),
                 result.cannotRestore(),
                 result.historyShortened(),
-                result.keyChanges()));
+                result.keyChanges(),
+                result.oldData()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

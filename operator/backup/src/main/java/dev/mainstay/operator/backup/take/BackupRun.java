@@ -130,7 +130,8 @@ public final class BackupRun {
         provenTools,
         cannotRestore,
         ShortenedMark.in(pod.folders().backups()).isRecent(now),
-        keyChanges);
+        keyChanges,
+        pod.folders().data().oldestSetAside(pod.log()).orElse(null));
   }
 
   private @Nullable List<KeyChange> keyChanges() throws IOException {

@@ -37,7 +37,8 @@ public record Pod(
       Path scratch,
       Path kubernetes,
       Path store,
-      Path outbox) {}
+      Path outbox,
+      DataDirectory data) {}
 
   /**
    * Time limits.

@@ -51,6 +51,7 @@ class BackupMainTest {
         new ProvenBackup(
             "n".repeat(222), "time", "m".repeat(200), 1, 1, 1, "0".repeat(64), 1, 1, 1, 1);
     var time = "2026-12-27T09:15:00Z";
+    var oldData = "/" + "d".repeat(199) + "/member.before-20261227T091500Z";
     var changes =
         Stream.of(KeyChange.Key.values()).map(key -> new KeyChange(key, 100, time, time)).toList();
 
@@ -58,7 +59,8 @@ class BackupMainTest {
     var json =
         Messages.encode(
             new TakeResult(
-                failure, backup, 1, null, null, failure, null, null, false, true, changes));
+                failure, backup, 1, null, null, failure, null, null, false, true, changes,
+                oldData));
 
     // Then
     assertThat(json).hasSizeLessThan(3 * 1024);
@@ -66,6 +68,7 @@ class BackupMainTest {
     assertThat(result.newest()).isEqualTo(backup);
     assertThat(result.historyShortened()).isTrue();
     assertThat(result.keyChanges()).isEqualTo(changes);
+    assertThat(result.oldData()).isEqualTo(oldData);
     assertThat(result.failure().message()).hasSizeGreaterThanOrEqualTo(100);
   }
 }

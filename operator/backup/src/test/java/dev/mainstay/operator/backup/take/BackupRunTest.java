@@ -236,7 +236,8 @@ class BackupRunTest {
     // Then
     assertThat(result)
         .isEqualTo(
-            new TakeResult(null, null, 0, null, null, null, null, null, false, false, List.of()));
+            new TakeResult(
+                null, null, 0, null, null, null, null, null, false, false, List.of(), null));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

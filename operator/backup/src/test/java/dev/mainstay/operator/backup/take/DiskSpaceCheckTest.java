@@ -81,7 +81,8 @@ class DiskSpaceCheckTest {
     long withoutBackups = (long) (total * percentFree / 100) + used();
     var pod =
         new Pod(
-            new Pod.Folders(path, "/backups", path, path, path, path, path),
+            new Pod.Folders(
+                path, "/backups", path, path, path, path, path, new DataDirectory(path, "")),
             List.of(),
             Pod.Limits.DEFAULT,
             _ -> new DiskSpace(Math.min(total, withoutBackups - used()), total),

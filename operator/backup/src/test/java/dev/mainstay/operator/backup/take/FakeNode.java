@@ -67,7 +67,8 @@ final class FakeNode {
             scratch,
             kubernetes,
             root.resolve("store"),
-            root.resolve("outbox"));
+            root.resolve("outbox"),
+            new DataDirectory(root, ""));
     var limits =
         new Pod.Limits(
             Duration.ofMillis(200), Duration.ofSeconds(20), saveLimit, Duration.ofMinutes(1));

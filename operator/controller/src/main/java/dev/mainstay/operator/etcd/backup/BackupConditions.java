@@ -105,6 +105,7 @@ public record BackupConditions(
     if (!keys.isEmpty()) {
       warnings.add(Warnings.of(EtcdReason.KEYS_CHANGED, "status.backup.nodes", keys));
     }
+    warnings.addAll(OldData.warnings(plan.status(), plan.now()));
     return warnings;
   }
 

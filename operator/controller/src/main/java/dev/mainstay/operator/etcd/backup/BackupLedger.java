@@ -122,7 +122,8 @@ public final class BackupLedger {
             old.provenTools(),
             image,
             old.problemDetails(),
-            old.clusterId());
+            old.clusterId(),
+            old.oldData());
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -157,7 +158,8 @@ public final class BackupLedger {
         .filter(n -> n.name().equals(task.node()))
         .findFirst()
         .orElse(
-            new NodeBackups(task.node(), time, null, 0, null, null, null, null, null, null, null));
+            new NodeBackups(
+                task.node(), time, null, 0, null, null, null, null, null, null, null, null));
   }
 
   private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {
@@ -195,7 +197,8 @@ public final class BackupLedger {
         Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
         before.unusableImage(),
         found.details(),
-        task.joined() ? task.order().clusterId() : null);
+        task.joined() ? task.order().clusterId() : null,
+        taken != null && listed && task.joined() ? taken.oldData() : before.oldData());
   }
 
   private static Optional<Backup> proven(Outcome outcome) {

@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Describes the pod of a task. It has no API token. The container that reads the plain data parses
@@ -35,9 +36,14 @@ import java.util.Map;
  * throw-away etcd listens on no port.
  *
  * @param ipv6Only whether the pod's node has no IPv4 address
+ * @param data where the node's member has its data; null if the pod is not to mount it
  */
 public record BackupPod(
-    BackupSettings settings, List<String> pullSecrets, ObjectMapper json, boolean ipv6Only) {
+    BackupSettings settings,
+    List<String> pullSecrets,
+    ObjectMapper json,
+    boolean ipv6Only,
+    EtcdPod.@Nullable Data data) {
   static final String TASK = "mainstay.dev/task";
   static final String PROGRAMS = "programs";
   static final String TAKE = "take";
@@ -109,6 +115,11 @@ public record BackupPod(
     Operand.setSeLinuxType(pod, settings.seLinuxType());
     ContainerBuilder take = take(topology, spec, task);
     credentials(pod, take, spec);
+    if (data != null) {
+      pod.addToVolumes(hostPath("data", data.volume(), "Directory"));
+      take.addToVolumeMounts(Operand.readOnly("data", PodLayout.DATA_ROOT + data.volume()))
+          .addToEnv(Operand.env(PodLayout.DATA_PATH, data.directory().replace("$", "$$")));
+    }
     String secret = task.secret();
     if (secret == null) {
       pod.addToContainers(take.build());

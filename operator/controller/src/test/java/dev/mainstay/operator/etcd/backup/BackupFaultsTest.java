@@ -2,7 +2,6 @@ package dev.mainstay.operator.etcd.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.etcd.backup.io.KubeBackupPods;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.status.Layout;
@@ -250,7 +249,7 @@ class BackupFaultsTest {
             .build();
 
     // When, Then
-    assertThat(KubeBackupPods.imageOfStaticPod(forged, "cp-1")).isEmpty();
+    assertThat(EtcdPod.of(forged, "cp-1")).isEmpty();
   }
 
   @ParameterizedTest

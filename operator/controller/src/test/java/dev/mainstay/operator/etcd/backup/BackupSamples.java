@@ -45,7 +45,7 @@ public final class BackupSamples {
         new Outcome(
             new Task(order, "bucket", null, false, 0, false, false),
             backup.time(),
-            new TakeResult(null, backup, 1, null, null, null, null, null, false, false, null),
+            new TakeResult(null, backup, 1, null, null, null, null, null, false, false, null, null),
             new SendResult(backup.name(), 300, null),
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);

@@ -104,7 +104,7 @@ class ChangedKeysTest {
     assertThat(
             NodeProblem.of(
                 new NodeBackups(
-                    "cp-1", "", null, 1, null, problem.text(), null, null, null, null, null)))
+                    "cp-1", "", null, 1, null, problem.text(), null, null, null, null, null, null)))
         .isEqualTo(problem);
     assertThat(
             NodeProblem.of(
@@ -119,6 +119,7 @@ class ChangedKeysTest {
                     null,
                     null,
                     problem.details(),
+                    null,
                     null)))
         .isEqualTo(problem);
     assertThat(problem.text())

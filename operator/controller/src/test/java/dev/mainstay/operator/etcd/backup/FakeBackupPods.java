@@ -35,6 +35,8 @@ public final class FakeBackupPods implements BackupPods {
   boolean slowUpload;
   boolean refusesDeletion;
   boolean refusesPriority;
+  boolean refusesData;
+  final Map<String, String> oldData = new HashMap<>();
   List<String> fullNodes = List.of();
   List<String> shortenedNodes = List.of();
   final Map<String, List<KeyChange>> keyChanges = new HashMap<>();
@@ -63,6 +65,10 @@ public final class FakeBackupPods implements BackupPods {
 
   static String image(Pod pod) {
     return pod.getSpec().getInitContainers().get(1).getImage();
+  }
+
+  static boolean mountsData(Pod pod) {
+    return pod.getSpec().getVolumes().stream().anyMatch(v -> v.getName().equals("data"));
   }
 
   /** Ends the pods as their programs would. */
@@ -104,7 +110,8 @@ public final class FakeBackupPods implements BackupPods {
             takes ? "tools of " + image(running) : null,
             cannotRestore,
             shortenedNodes.contains(task.node()),
-            keyChanges.getOrDefault(task.node(), List.of()));
+            keyChanges.getOrDefault(task.node(), List.of()),
+            mountsData(running) ? oldData.get(task.node()) : null);
     outboxes.put(running.getMetadata().getName(), newest);
     running.setStatus(
         new PodStatusBuilder()
@@ -151,6 +158,9 @@ public final class FakeBackupPods implements BackupPods {
     if (refusesPriority && wanted.getSpec().getPriorityClassName() != null) {
       return Optional.of("insufficient quota to match these scopes");
     }
+    if (refusesData && mountsData(wanted)) {
+      return Optional.of("this hostPath is not allowed");
+    }
     if (refusal == null) {
       wanted
           .getMetadata()
@@ -170,8 +180,10 @@ public final class FakeBackupPods implements BackupPods {
   }
 
   @Override
-  public Optional<String> etcdImage(String node) {
-    return withoutStaticPod.contains(node) ? Optional.empty() : Optional.of("etcd:" + node);
+  public Optional<EtcdPod> etcdPod(String node) {
+    return withoutStaticPod.contains(node)
+        ? Optional.empty()
+        : Optional.of(new EtcdPod("etcd:" + node, new EtcdPod.Data("/data", "/data/etcd")));
   }
 
   private void put(String name, @Nullable Pod value) {

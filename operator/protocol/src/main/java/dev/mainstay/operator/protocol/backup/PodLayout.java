@@ -14,6 +14,12 @@ public final class PodLayout {
   /** Variable with the path that {@link #BACKUPS} has on the node, for messages. */
   public static final String HOST_PATH = "MAINSTAY_HOST_PATH";
 
+  /** Variable with the path of etcd's data directory on the node; not set if it is not mounted. */
+  public static final String DATA_PATH = "MAINSTAY_ETCD_DATA";
+
+  /** The volume with etcd's data is mounted below this, at the path that it has on the node. */
+  public static final String DATA_ROOT = "/etcd-host";
+
   /** The node's folder with the backups. */
   public static final String BACKUPS = "/backups";
 

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param cannotRestore whether the failure is that etcd's image has no program for a restore
  * @param historyShortened whether lack of space has cost the node a backup within the last day
  * @param keyChanges at most one for each key; null if the pod could not tell
+ * @param oldData the node's path of the oldest data that the restore script has set aside; null if
+ *     there is none, or the pod could not tell
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -29,4 +31,5 @@ public record TakeResult(
     @Nullable String provenTools,
     boolean cannotRestore,
     boolean historyShortened,
-    @Nullable List<KeyChange> keyChanges) {}
+    @Nullable List<KeyChange> keyChanges,
+    @Nullable String oldData) {}

@@ -16,6 +16,7 @@ import dev.mainstay.operator.etcd.backup.ChangedKeys;
 import dev.mainstay.operator.etcd.backup.ClusterState;
 import dev.mainstay.operator.etcd.backup.ExtraBackup;
 import dev.mainstay.operator.etcd.backup.NodeProblem;
+import dev.mainstay.operator.etcd.backup.OldData;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
@@ -78,9 +79,9 @@ public record BackupController(
             before != null && folder.equals(before.folder()) ? before : BackupLedger.empty(folder));
     round.run();
     BackupPlanner plan = round.planner();
+    BackupConditions conditions = BackupConditions.of(plan);
     return FeaturePlan.of(
-        new BackupReport(
-            plan.status().withExtraTime(plan.extra().lastTime()), BackupConditions.of(plan)),
+        new BackupReport(plan.status().withExtraTime(plan.extra().lastTime()), conditions),
         round.busy() || (plan.requested() && plan.obstacle().isEmpty()) ? FeaturePlan.SOON : null,
         () -> {
           round.ended().forEach(pods::delete);
@@ -90,6 +91,7 @@ public record BackupController(
               before == null ? null : before.offsiteFailure(),
               plan.status().offsiteFailure());
           warnOfShortHistory(topology, before, plan.status());
+          warnOfOldData(topology, conditions);
           if (ChangedKeys.grew(before, plan.status()) && !topology.getSpec().paused()) {
             events.warning(topology, EtcdReason.KEYS_CHANGED, ChangedKeys.message(plan.status()));
           }
@@ -105,6 +107,12 @@ public record BackupController(
     if (now != null && !now.equals(before) && !topology.getSpec().paused()) {
       events.warning(topology, BackupConditions.reason(now), now.message());
     }
+  }
+
+  private void warnOfOldData(EtcdTopology topology, BackupConditions now) {
+    OldData.added(topology.getStatus(), now.warnings()).stream()
+        .filter(_ -> !topology.getSpec().paused())
+        .forEach(one -> events.warning(topology, EtcdReason.OLD_DATA_KEPT, one.message()));
   }
 
   private void warnOfShortHistory(

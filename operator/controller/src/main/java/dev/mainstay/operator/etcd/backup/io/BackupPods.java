@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.backup.io;
 
+import dev.mainstay.operator.etcd.backup.EtcdPod;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
@@ -13,6 +14,6 @@ public interface BackupPods {
   /** Deletes the pod at once, also if its node is down. */
   void delete(Pod pod);
 
-  /** The image of etcd's static pod on a node; empty if there is none. */
-  Optional<String> etcdImage(String node);
+  /** The static pod of etcd on a node; empty if there is none. */
+  Optional<EtcdPod> etcdPod(String node);
 }

@@ -2,18 +2,21 @@ package dev.mainstay.operator.etcd.backup.io;
 
 import dev.mainstay.api.v1alpha1.BackupSpec;
 import dev.mainstay.api.v1alpha1.BackupStatus;
+import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.etcd.backup.BackupLedger;
 import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
 import dev.mainstay.operator.etcd.backup.BackupSettings;
 import dev.mainstay.operator.etcd.backup.ClusterState;
+import dev.mainstay.operator.etcd.backup.EtcdPod;
 import dev.mainstay.operator.etcd.backup.ExtraBackup;
 import dev.mainstay.operator.etcd.backup.Outcome;
 import dev.mainstay.operator.etcd.backup.PodReader;
 import dev.mainstay.operator.etcd.backup.Task;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -215,23 +218,33 @@ final class BackupRound {
   }
 
   private Optional<String> create(Task task) {
+    Optional<EtcdPod> etcd =
+        task.order().stacked() ? backups.pods().etcdPod(task.node()) : Optional.empty();
     String image =
-        (task.order().stacked() ? backups.pods().etcdImage(task.node()) : Optional.<String>empty())
-            .filter(own -> !isReplaced(own))
-            .orElse(allowed.etcdImage());
+        etcd.map(EtcdPod::image).filter(own -> !isReplaced(own)).orElse(allowed.etcdImage());
     if (image.isEmpty()) {
       return Optional.of(
           ("there is no static pod etcd-%s in kube-system, so etcd's image is not known. If etcd"
                   + " runs in another way, name an image of it in the chart's value backup.image.")
               .formatted(task.node()));
     }
+    // Only a running member proves that its volume exists. No backup may depend on that mount, so
+    // it is left out after a pod that has not started, and where a policy refuses it.
+    Failure failure = status.failure();
+    boolean stuck = failure != null && failure.reason().equals(EtcdReason.POD_NOT_STARTED.text());
+    EtcdPod.Data data = etcd.filter(_ -> task.joined() && !stuck).map(EtcdPod::data).orElse(null);
+    Optional<String> refusal = create(task, image, data);
+    return refusal.isPresent() && data != null ? create(task, image, null) : refusal;
+  }
+
+  private Optional<String> create(Task task, String image, EtcdPod.@Nullable Data data) {
     boolean ipv6Only =
         backups.nodes().get().stream()
             .filter(node -> node.name().equals(task.node()))
             .flatMap(node -> node.internalIp().stream())
             .anyMatch(address -> address.family() == Family.IPV6);
     Pod pod =
-        new BackupPod(allowed, backups.pullSecrets(), backups.json(), ipv6Only)
+        new BackupPod(allowed, backups.pullSecrets(), backups.json(), ipv6Only, data)
             .of(topology.getMetadata(), topology.getSpec(), task, image);
     if (uploading != null) {
       pod.getMetadata().setName(BackupPod.localName(topology.getMetadata()));

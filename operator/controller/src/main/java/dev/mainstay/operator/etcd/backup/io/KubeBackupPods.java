@@ -1,8 +1,7 @@
 package dev.mainstay.operator.etcd.backup.io;
 
+import dev.mainstay.operator.etcd.backup.EtcdPod;
 import dev.mainstay.operator.kube.Creation;
-import dev.mainstay.operator.kube.MirrorPods;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
@@ -27,21 +26,9 @@ public record KubeBackupPods(KubernetesClient client, String namespace) implemen
 
   /** Not from the Node's list of images: everybody who may run a pod can put a name there. */
   @Override
-  public Optional<String> etcdImage(String node) {
+  public Optional<EtcdPod> etcdPod(String node) {
     return Optional.ofNullable(
             client.pods().inNamespace("kube-system").withName("etcd-" + node).get())
-        .flatMap(pod -> imageOfStaticPod(pod, node));
-  }
-
-  public static Optional<String> imageOfStaticPod(Pod pod, String node) {
-    boolean mirror =
-        MirrorPods.isMirror(pod)
-            && node.equals(pod.getSpec().getNodeName())
-            && pod.getMetadata().getOwnerReferences().stream()
-                .anyMatch(o -> o.getKind().equals("Node") && o.getName().equals(node));
-    return pod.getSpec().getContainers().stream()
-        .filter(c -> mirror && c.getName().equals("etcd"))
-        .map(Container::getImage)
-        .findFirst();
+        .flatMap(pod -> EtcdPod.of(pod, node));
   }
 }
