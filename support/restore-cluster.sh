@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Recovers a kubeadm cluster's etcd by running Mainstay's script "restore" on its nodes. See docs/restore.md.
 # It keeps no state: each run decides from what the nodes say, so a second run finishes the first.
-# It needs only what macOS has too, with its bash 3.2.
+# It avoids what bash 3.2 and BSD's programs lack, because macOS has those.
 set -o pipefail
 export LC_ALL=C
 
@@ -173,7 +173,7 @@ ask_nodes() {
     for i in $all; do
       facts[i]=$'\n'$(output_of "$i")$'\n'
       [[ ${facts[i]} != *'unknown command "facts"'* ]] || facts[i]=$'\nfacts=0\n'
-      [[ $(fact "$i" facts) =~ ^($FACTS_FORMAT|)$ ]] ||
+      [[ $(fact "$i" facts) =~ ^($FACTS_FORMAT)?$ ]] ||
         fail "$script on ${nodes[i]} is from another version of Mainstay than this script." \
           "Copy it from a node that has the right one, or use the commands for single nodes: docs/restore.md"
       if is "$i" busy; then
@@ -308,6 +308,8 @@ plan_backup() {
 }
 
 plan_rebuild() {
+  [[ -z $quorate ]] || fail "etcd has a quorum on ${nodes[quorate]}, so there is nothing to rebuild." \
+    "If its data is wrong, restore a backup, or first run \"$script stop\" there."
   action=rebuild first=$1 others=$(all_but "$1")
   plan="Create a new cluster from the data of ${nodes[first]}. That loses what only the other members had."
 }

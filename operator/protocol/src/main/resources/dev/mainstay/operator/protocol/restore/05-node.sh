@@ -102,8 +102,8 @@ processes() {
 # The kubelet can start a container once more before it notices that the manifest is gone.
 end_processes() {
   local start=$SECONDS quiet=0 signal=TERM pids
-  # It has had the time for that if the manifests were moved a while ago.
-  (($(date +%s) - $(stat -c %Z "$PARKED"/{etcd,kube-apiserver}.yaml | sort -n | tail -n 1) < 5)) || quiet=6
+  # An earlier run has given it the time for that.
+  [[ ! -f $PARKED/ended ]] || quiet=6
   while ((quiet <= 6)); do
     mapfile -t pids < <(processes "$etcd_argument" "$api_argument")
     if ((${#pids[@]} == 0)); then
@@ -121,6 +121,7 @@ end_processes() {
     fi
     ((quiet > 6)) || sleep 0.5
   done
+  : >"$PARKED/ended"
 }
 
 is_stopped() { [[ ! -f $LIVE/etcd.yaml || ! -f $LIVE/kube-apiserver.yaml ]]; }
@@ -132,7 +133,9 @@ park() {
   mkdir -p "$PARKED"
   for pod in kube-apiserver etcd; do
     save_parsed "$pod"
-    [[ ! -f $LIVE/$pod.yaml ]] || mv "$LIVE/$pod.yaml" "$PARKED/$pod.yaml"
+    [[ -f $LIVE/$pod.yaml ]] || continue
+    rm -f "$PARKED/ended"
+    mv "$LIVE/$pod.yaml" "$PARKED/$pod.yaml"
   done
   sync "$LIVE" "$PARKED"
   end_processes
