@@ -83,7 +83,10 @@ class DeletedObjectsE2E {
         kubectl -n web set image deploy --all main=absent
         kubectl -n web wait deploy/stuck --for jsonpath={.status.replicas}=2
         """);
+    cluster.apply(resource("late.yaml"));
+    onFirst("kubectl -n shop wait pvc/late --for jsonpath={.status.phase}=Bound --timeout=2m");
     backup = backups.takeNow();
+    onFirst("kubectl patch pv late -p 'spec: {persistentVolumeReclaimPolicy: Retain}'");
   }
 
   @AfterEach
@@ -142,6 +145,9 @@ class DeletedObjectsE2E {
     assertThat(run("kubectl get -n shop -o name roles,pods,quota,jobs"))
         .contains("it's $(text)", "pod/alone", "resourcequota/few")
         .doesNotContain("migrate");
+    run("kubectl -n shop wait pvc/late --for jsonpath={.status.phase}=Bound --timeout=2m");
+    assertThat(run("kubectl -n shop get pvc/late -o jsonpath={.spec.volumeName}"))
+        .isEqualTo("late");
     assertThat(run("kubectl get configmaps")).contains("later");
     assertThat(run(checksums)).isEqualTo(before);
   }

@@ -54,6 +54,33 @@ class ExportCreateIT {
       sh create.sh
       """;
 
+  /**
+   * Exports a claim whose volume was not retained, and creates that volume as it is now. No
+   * controller runs, so nothing is bound. "without VERB" runs create.sh with a kubectl that fails.
+   */
+  private static final String CLAIM =
+      """
+      . /restore/16-export-rules.sh; . /restore/17-export-create.sh
+      cd "$(mktemp -d)"; mkdir work cluster left-out bin; touch work/{services,volumes,workloads,before}
+      export name=data-$RANDOM$RANDOM
+      jq -n '{apiVersion: "v1", kind: "PersistentVolumeClaim", metadata: {name: env.name, namespace: "shop", uid: env.name},
+        spec: {accessModes: ["ReadWriteOnce"], resources: {requests: {storage: "1Gi"}}}, status: {phase: env.phase}}' | write_objects . false
+      create_script work/before >create.sh
+      jq -n '{apiVersion: "v1", kind: "PersistentVolume", metadata: {name: env.name}, spec: {accessModes: ["ReadWriteOnce"],
+        capacity: {storage: "1Gi"}, hostPath: {path: "/data"}, persistentVolumeReclaimPolicy: "Retain",
+        claimRef: {namespace: "shop", name: env.name, uid: env.name}}}' | kubectl create -f - >&2
+      volume() { kubectl patch pv $name --type merge -p "$@"; }
+      without() {
+        printf '#!/bin/sh\\ncase "$*" in *"%s"*) exit 1 ;; esac; exec %s "$@"' "$1" "$(command -v kubectl)" >bin/kubectl
+        chmod +x bin/kubectl; PATH=$PWD/bin:$PATH sh create.sh
+      }
+      volume 'status: {phase: Released}' --subresource status >&2
+      status=0; eval "$user" >&2 || status=$?
+      kubectl get -n shop pv/$name pvc/$name --ignore-not-found -o json | jq -j --arg status $status '(.items // [.]) as [$volume, $claim]
+        | "exit \\($status), claim \\(if $claim then {(env.name): "on it"}[$claim.spec.volumeName // ""] // "empty" else "absent" end)"
+          + ", volume \\(if $volume.spec.claimRef.uid then "untouched" else "freed" end)"'
+      """;
+
   private static final String OBJECTS =
       "kubectl get widgets,gadgets,configmaps,clusterroles -A -o name | grep -E '/(plain|odd|planted)$'";
   private static final String PLAIN = "widget.example.com/plain";
@@ -132,6 +159,33 @@ class ExportCreateIT {
     // Then
     assertThat(result.getStderr()).contains("60-gizmo_odd.json: ", "no matches for kind");
     assertThat(result.getExitCode()).isEqualTo(1);
+  }
+
+  @ParameterizedTest(name = "{0}; {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # IN THE BACKUP | THE USER RUNS | RESULT
+          Bound   | sh create.sh; sh create.sh | exit 0, claim on it, volume freed
+          Pending | sh create.sh | exit 0, claim on it, volume freed
+          Bound   | without patch | exit 1, claim on it, volume untouched
+          Bound   | without patch; sh create.sh | exit 0, claim on it, volume freed
+          Bound   | without create; sh create.sh | exit 0, claim on it, volume freed
+          Bound   | without "get persistentvolumes" | exit 1, claim absent, volume untouched
+          Bound   | kubectl create -f 20-*; sh create.sh | exit 1, claim empty, volume untouched
+          Bound   | volume "spec: {claimRef: {uid: other}}"; sh create.sh | exit 0, claim empty, volume untouched
+          Bound   | volume "spec: {persistentVolumeReclaimPolicy: Delete}"; sh create.sh | exit 0, claim empty, volume untouched
+          Bound   | kubectl delete pv $name --wait=false; sh create.sh | exit 0, claim empty, volume untouched
+          Bound   | volume "status: {phase: Bound}" --subresource status; sh create.sh | exit 1, claim on it, volume untouched
+          """)
+  void claimGetsOnlyTheVolumeThatWasRetainedForIt(String phase, String user, String expected)
+      throws Exception {
+    // When
+    ExecResult result = run("export phase=%s user='%s'\n".formatted(phase, user) + CLAIM);
+
+    // Then
+    assertThat(result.getStdout()).as(result.getStderr()).isEqualTo(expected);
   }
 
   private ExecResult run(String script) throws Exception {

@@ -62,6 +62,9 @@ class ExportRulesIT {
           PersistentVolumeClaim | metadata: {uid: "2"} | ./cluster/persistentvolume_a | "uid": "2"
           PersistentVolumeClaim | metadata: {uid: "2", deletionTimestamp: "now"} | "volumeName": "a" | left-out
           PersistentVolumeClaim | spec: {dataSource: {}}, status: {phase: "Pending"} | dataSource | THE DATA
+          PersistentVolumeClaim | spec: {volumeName: "a"} | claim 20-persistentvolumeclaim_a.json '1' | cluster/
+          PersistentVolumeClaim | status: {phase: "Pending"} | claim 20-persistentvolumeclaim_a.json '1' | cluster/
+          PersistentVolumeClaim | metadata: {uid: "2"} | volume cluster/persistentvolume_a.json '2' | claim 20-
           Service | spec: {clusterIP: "None"} | "clusterIP": "None" | note
           Service | spec: {clusterIP: "10.0.0.1", ports: [{nodePort: 30001}]} | node ports (30001) | 10.0.0.1
           Endpoints | subsets: [] | recreates it | ./60-

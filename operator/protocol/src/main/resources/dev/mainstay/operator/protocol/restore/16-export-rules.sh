@@ -96,18 +96,16 @@ def cleaned:
 def file_name($prefix): $prefix + ("\(.kind | ascii_downcase)_\(.metadata.name)" | gsub("[^A-Za-z0-9._-]"; "_"))[:200];
 def file($prefix): "file " + file_name($prefix), cleaned, (select($prefix != "left-out/") | title | line("made"));
 
-# The tests keep the patch from taking a volume that is in use, or that another claim has used since.
-def bind_again:
-  [{op: "test", path: "/status/phase", value: "Released"},
-   {op: "test", path: "/spec/claimRef/uid", value: .spec.claimRef.uid},
-   {op: "replace", path: "/spec/claimRef", value: (.spec.claimRef | {apiVersion, kind, namespace, name})}] as $patch
-  | file("cluster/"), ("volume FILE \($patch | tojson | @sh)" | line("before"));
+# A volume may have been bound, or have got the policy Retain, only after the backup. Then create.sh finds it.
+def bind_again: (.metadata.uid | @sh) as $uid
+  | if retained_volume then (retained_volume | file("cluster/")), ("volume FILE \($uid)" | line("before"))
+    else "claim FILE \($uid)" | line("before") end;
 
 def notes:
   if id == "PersistentVolumeClaim" and retained_volume then
     "create.sh binds it to its retained volume \(retained_volume.metadata.name) again."
   elif id == "PersistentVolumeClaim" and .status.phase != "Pending" then
-    "its volume \(.spec.volumeName) was not retained, and A BACKUP OF ETCD DOES NOT HAVE THE DATA. The claim asks for a new, empty volume."
+    "its volume \(.spec.volumeName) did not have the policy Retain, and A BACKUP OF ETCD DOES NOT HAVE THE DATA. If it got that policy later, create.sh binds it again. Otherwise the claim asks for a new, empty volume."
   elif is_token then "it gets a new token. Give that to the clients of the old one."
   elif (id == "StatefulSet.apps" and .status.currentRevision != .status.updateRevision and (.status.updatedReplicas // 0) < .status.replicas)
     or (id == "DaemonSet.apps" and (.status.updatedNumberScheduled // 0) < .status.desiredNumberScheduled) then
@@ -141,7 +139,7 @@ elif why_left_out then
 else
   file("\(rank)-"), ("\(title): \(notes)" | line("note")),
   (workload | values | "before revision_of FILE \(file_name("\(rank)-")).json"),
-  (select(id == "PersistentVolumeClaim") | retained_volume | values | bind_again)
+  (select(id == "PersistentVolumeClaim") | bind_again)
 end
 JQ
 }

@@ -12,12 +12,13 @@ command -v jq >/dev/null || { echo "create.sh needs jq. Install it, and run this
 kubectl --request-timeout=30s get --raw /api >/dev/null || exit
 export LC_ALL=C
 MANAGER=mainstay-restore
-problems='' changes='' owners='' held='' account=''
+problems='' changes='' owners='' held='' account='' claims='' volumes=''
 
 problem() { problems="$problems
   $1: $2"; }
 changed() { changes="$changes
   $1: $2"; }
+lookup() { echo "$1" | awk -v key="$2" '$1 == key { print $2 }'; }
 api() { kubectl --request-timeout=2m "$@"; }
 live() { api get -f "$1" --ignore-not-found --show-managed-fields -o json; }
 is() { [ "$(live "$1" | jq --slurpfile old "$1" "\$old[0] as \$old | $2")" = true ]; }
@@ -54,13 +55,51 @@ definition() {
   is "$1" true || { create "$1" && sleep 2 && api wait --for condition=Established -f "$1"; } || problem "$1" "$answer"
 }
 
-# volume FILE PATCH frees a retained volume for its claim, unless that is done.
+# free_volume UID VOLUME... lets the new claim of the same name have the volume of the claim UID. The tests keep the
+# patch from taking a volume that is in use, that another claim has used since, or that is about to be deleted.
+free_volume() {
+  patch=$(jq -n --arg uid "$1" '{"/status/phase": "Released", "/spec/claimRef/uid": $uid,
+      "/spec/persistentVolumeReclaimPolicy": "Retain", "/metadata/deletionTimestamp": null}
+    | [(to_entries[] | {op: "test", path: .key, value}), {op: "remove", path: "/spec/claimRef/uid"}]') &&
+    shift && api patch "$@" --type json -p "$patch"
+}
+
+# volume FILE UID frees a retained volume for its claim, unless that is done.
 # shellcheck disable=SC2016 # Here and below, these are variables of jq.
 volume() {
   check "$1" || return
   is "$1" '.status.phase != "Released" and (.spec.claimRef | [.namespace, .name]) == ($old.spec.claimRef | [.namespace, .name])' ||
-    create "$1" || api patch -f "$1" --type json -p "$2" ||
+    create "$1" || free_volume "$2" -f "$1" ||
     problem "$1" "the volume cannot be bound again. See with kubectl get pv whether another claim has used it since the backup."
+}
+
+claim() { [ ! -e "$1" ] || claims="$claims
+$1 $2"; }
+
+# Lists the retained volumes by the UID of their claim. Leaving out only the claims would let a StatefulSet make empty ones.
+find_volumes() {
+  found=$(api get persistentvolumes -o json) && volumes=$(printf %s "$found" | jq -r '.items[]
+    | select(.spec.claimRef.uid and .spec.persistentVolumeReclaimPolicy == "Retain" and .metadata.deletionTimestamp == null)
+    | "\(.spec.claimRef.uid) \(.metadata.name)"') && return
+  echo "NOT RESTORED. The PersistentVolumes cannot be listed, so a claim could get an empty volume instead of its own.\
+ Remove the cause, and run this script again." >&2
+  exit 1
+}
+
+# create_on FILE [VOLUME]
+create_on() {
+  if [ -z "$2" ]; then create "$1"; else create - <<JSON; fi
+$(jq --arg volume "$2" '.spec.volumeName = $volume | del(.spec.dataSource, .spec.dataSourceRef)' "$1")
+JSON
+}
+
+# bind_claim FILE UID VOLUME runs after the claim is created: only the old UID lets a second run find the volume.
+bind_claim() {
+  if is "$1" ".spec.volumeName != \"$3\""; then
+    problem "$1" "the claim does not use its retained volume $3. Save its new data, stop its pods, and delete it."
+  elif ! is "$1" ".metadata.uid == \"$2\"" && ! free_volume "$2" persistentvolume "$3"; then
+    problem "$1" "the claim waits for its volume $3, which cannot be bound again. See with kubectl get pv whether that is Released."
+  fi
 }
 
 revision_of() { owners="$owners
@@ -85,7 +124,9 @@ with_another_address() {
 # shellcheck disable=SC2016
 restore() {
   check "$1" || return
-  if create "$1"; then :
+  uid=$(lookup "$claims" "$1")
+  retained=$(lookup "$volumes" "$uid")
+  if create_on "$1" "$retained"; then :
   elif is "$1" '.metadata.deletionTimestamp == null'; then
     echo "$1: already exists, and stays as it is"
     ! is "$1" '.kind == "PersistentVolumeClaim" and ([.spec.volumeName, $old.spec.volumeName | values] | unique | length > 1)' ||
@@ -94,6 +135,7 @@ restore() {
     problem "$1" "$answer"
     return 1
   fi
+  [ -z "$retained" ] || bind_claim "$1" "$uid" "$retained"
   # Whoever creates an object owns all its fields, so the next server-side apply would conflict.
   ! grep -q '"managedFields"' "$1" || merge "$1" '(.metadata.managedFields // []) | select(any(.manager == $manager))
     | ($old.metadata.managedFields | values) + map(select(.manager != $manager))
@@ -105,10 +147,11 @@ SCRIPT
   cat "$1"
   cat <<'SCRIPT'
 
+[ -z "$claims" ] || find_volumes
 for file in *.json; do
   case $file in 10-*) ;; *) [ -z "$account" ] || complete_account ;; esac
   case "$held " in *" $file "*) problem "$file" "it waits for its revisions." && continue ;; esac
-  owner=$(echo "$owners" | awk -v file="$file" '$1 == file { print $2 }')
+  owner=$(lookup "$owners" "$file")
   # Beside a workload that exists, an old revision would start old pods.
   if [ -n "$owner" ] && { [ ! -e "$owner" ] || is "$owner" true; }; then
     echo "$file: skipped, because $owner exists already, or its file is deleted"
