@@ -76,7 +76,8 @@
 @for(var etcd : view.etcd())
 <p><strong>${etcd.name()}</strong> <span class="${etcd.state().mark().style()}">${etcd.state().text()}</span>: ${etcd.summary()}</p>
 <p>Fault tolerance (additional members that can fail): <span class="${etcd.tolerance().mark().style()}">${etcd.tolerance().text()}</span></p>@if(etcd.backup() != null)
-<p>Newest backup: ${etcd.backup()}</p>@endif@for(var line : etcd.drains())
+<p>Newest backup: ${etcd.backup()}</p>@endif@if(etcd.restore() != null)
+<p>Last restore: ${etcd.restore()}</p>@endif@for(var line : etcd.drains())
 <p>Drain guard: ${line}</p>@endfor
 @if(etcd.spacePlan() != null)
 <p class="bad">${etcd.spacePlan().summary()}</p>

@@ -3,7 +3,9 @@ package dev.mainstay.operator.etcd;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.etcd.quorum.RestoreRecord;
 import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.etcd.report.History;
 import dev.mainstay.operator.etcd.step.FeaturePlan;
@@ -59,12 +61,17 @@ record Plan(EtcdTopologyStatus status, List<FeaturePlan<?>> steps) {
   }
 
   private void announce(EtcdTopology topology, EventRecorder events) {
-    for (Transition t : History.added(History.of(topology.getStatus()), History.of(status))) {
+    RestoreStatus restore = status.restore();
+    EtcdTopologyStatus before = topology.getStatus();
+    if (restore != null && !RestoreRecord.same(restore, before == null ? null : before.restore())) {
+      events.normal(topology, EtcdReason.RESTORED, RestoreRecord.describe(restore));
+    }
+    for (Transition t : History.added(History.of(before), History.of(status))) {
       String message = "etcd is %s, was %s: %s".formatted(t.to(), t.from(), t.reason());
       events.record(t.to().compareTo(t.from()) < 0, topology, Conditions.reason(t.to()), message);
     }
     warnings(steps)
-        .filter(one -> !Warnings.has(topology.getStatus(), one))
+        .filter(one -> !Warnings.has(before, one))
         .forEach(
             one ->
                 events.warning(topology, EtcdReason.of(one.reason()).orElseThrow(), one.message()));

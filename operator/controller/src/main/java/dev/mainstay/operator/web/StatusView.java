@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.report.EndpointReport;
 import dev.mainstay.operator.endpoint.report.Standby;
 import dev.mainstay.operator.etcd.backup.BackupLine;
 import dev.mainstay.operator.etcd.drain.GuardLines;
+import dev.mainstay.operator.etcd.quorum.RestoreRecord;
 import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
@@ -94,6 +95,7 @@ public record StatusView(
    * @param tolerance how many more members may fail
    * @param spacePlan the way out of a full database; null while none is needed
    * @param backup the newest backup; null without backups
+   * @param restore the restore from which etcd has its data; null if there was none
    * @param drains what the drain guard does; empty without it
    */
   public record Etcd(
@@ -103,6 +105,7 @@ public record StatusView(
       Fact tolerance,
       @Nullable SpacePlan spacePlan,
       @Nullable String backup,
+      @Nullable String restore,
       List<String> drains) {}
 
   /** {@code text}: the page for terminals. */
@@ -273,6 +276,7 @@ public record StatusView(
             : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
         report.spacePlan(),
         status.backup() == null ? null : BackupLine.of(status.backup()),
+        status.restore() == null ? null : RestoreRecord.describe(status.restore()),
         GuardLines.of(status.drainGuard()));
   }
 

@@ -68,7 +68,8 @@ public final class EtcdSamples {
       boolean apiReachable,
       List<Answer> answers,
       Performance pages) {
-    return new Round(time, nodes, apiReachable, answers, Map.of(), "", pages, others, false);
+    return new Round(
+        time, nodes, apiReachable, answers, Map.of(), "", pages, others, false, null, null);
   }
 
   /** Without {@code endpoints}, the etcd is that of kubeadm. It should survive one failure. */
@@ -129,7 +130,8 @@ public final class EtcdSamples {
         null,
         null,
         Map.of(),
-        false);
+        false,
+        null);
   }
 
   /**

@@ -19,17 +19,23 @@ import dev.mainstay.operator.etcd.client.Latency.Kind;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.drain.io.DrainGuard;
 import dev.mainstay.operator.etcd.quorum.Pages;
+import dev.mainstay.operator.etcd.quorum.RestoreRecordTest;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.recovery.io.RecoveryFileProblems;
 import dev.mainstay.operator.etcd.repair.RepairedCluster;
+import dev.mainstay.operator.etcd.report.EtcdPage;
+import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.kube.Resync;
+import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.status.AddressSurvival.Outlook;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
+import dev.mainstay.operator.web.HtmlPage;
+import dev.mainstay.operator.web.StatusView;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import java.time.Duration;
@@ -152,6 +158,69 @@ class EtcdTopologyReconcilerTest {
     // Then
     assertThat(next).isEqualTo(500);
     assertThat(replica.events).containsExactly("normal Healthy");
+  }
+
+  @Test
+  void restoreIsReportedWithTheAdviceToRejoin() {
+    // When
+    restore();
+
+    // Then
+    String sentence =
+        "etcd was restored from the backup etcd-1 (taken at 2026-11-21T09:45:00Z) on node cp-1 at 2026-11-21T10:01:30Z.";
+    EtcdTopologyStatus status = replica.status();
+    assertThat(status.restore().awaitedNodes()).containsExactly("cp-2", "cp-3");
+    assertThat(status.history().getLast().reason()).isEqualTo(sentence);
+    assertThat(status.summary()).contains("let cp-2, cp-3 rejoin", "restore rejoin cp-1");
+    var reports = List.of(new EtcdReport("main", "cp-1", null, null, false, status, null));
+    assertThat(EtcdPage.of(reports))
+        .contains("RESTORE   " + sentence)
+        .doesNotContain("use three", "Join it again");
+    assertThat(
+            HtmlPage.of(
+                StatusView.of(
+                    "", "", List.of(), reports, new PoolPage(List.of()), SimulatedEtcd.START, "")))
+        .contains("<p>Last restore: " + sentence);
+  }
+
+  @Test
+  void restoreHasOneEventDespiteOutagesAndANewLeader() {
+    // Given
+    restore();
+    var blind = SimulatedEtcd.of(Fate.DOWN);
+    var next = new Replica(new SimulatedProber(blind));
+
+    // When
+    prober.frozen(SimulatedProber.STALE_AFTER.plusSeconds(1));
+    replica.reconcile();
+    next.stored = replica.status();
+    next.rounds(20);
+    EtcdTopologyStatus withoutQuorum = next.status();
+    blind.become(Fate.UP).restoreRecord = RestoreRecordTest.RECORD;
+    next.rounds(20);
+
+    // Then
+    assertThat(withoutQuorum.restore()).isNotNull().isEqualTo(next.status().restore());
+    assertThat(replica.events).containsOnlyOnce("normal Restored");
+    assertThat(next.events).doesNotContain("normal Restored");
+
+    // When: the next restore brings back a status that has this one
+    blind.restoreRecord = "time=2026-11-22T00:00:00Z\n" + RestoreRecordTest.RECORD;
+    next.rounds(20);
+
+    // Then
+    assertThat(next.events).containsOnlyOnce("normal Restored");
+  }
+
+  /** The status is that of the backup afterwards, and the record comes after the quorum. */
+  private void restore() {
+    replica.rounds(20);
+    sim.become(Fate.DOWN, Fate.DOWN, Fate.DOWN).apiReachable = false;
+    prober.rounds(20);
+    sim.become(Fate.UP).apiReachable = true;
+    prober.rounds(5);
+    sim.restoreRecord = RestoreRecordTest.RECORD;
+    replica.rounds(100);
   }
 
   @Test

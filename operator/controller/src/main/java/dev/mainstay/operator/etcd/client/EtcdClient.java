@@ -52,6 +52,14 @@ public interface EtcdClient extends AutoCloseable {
   boolean worksAsBefore(URI clientUrl, MemberStatus known, Duration timeout);
 
   /**
+   * Reads a key from the member's own data, without a quorum.
+   *
+   * @return the value as UTF-8, less than 1 MiB; an empty text if the key does not exist
+   * @throws EtcdCallException if the member gave no answer, or our user may not read the key
+   */
+  String localValue(URI clientUrl, String key, Duration timeout) throws EtcdCallException;
+
+  /**
    * Asks a member for its own copy of the member list. This needs no quorum, but the copy may be
    * old, so compare those of a majority. Learners refuse this call.
    *

@@ -154,6 +154,17 @@ public final class GrpcEtcdClient implements EtcdClient {
   }
 
   @Override
+  public String localValue(URI clientUrl, String key, Duration timeout) throws EtcdCallException {
+    var request =
+        RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8(key))
+            .setSerializable(true)
+            .build();
+    var answer = connections.call(clientUrl, timeout, KVGrpc.getRangeMethod(), request, false);
+    return answer.getKvsCount() == 0 ? "" : answer.getKvs(0).getValue().toStringUtf8();
+  }
+
+  @Override
   public MemberView localMembers(URI clientUrl, Duration timeout) throws EtcdCallException {
     MemberListResponse answer =
         connections.call(

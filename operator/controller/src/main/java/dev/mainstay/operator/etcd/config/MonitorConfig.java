@@ -9,6 +9,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec.External;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus;
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.client.Urls;
 import dev.mainstay.operator.etcd.drain.DrainReport;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicas addresses of the control-plane nodes, where the operator runs, by name; empty
  *     without {@code repairs}
  * @param onlyMoves whether no other repair is asked for than the move of a slow leader
+ * @param restore as the leader has last written it; null without a restore
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MonitorConfig(
@@ -62,7 +64,8 @@ public record MonitorConfig(
     @Nullable GuardStatus guard,
     @Nullable RepairStatus repairs,
     Map<String, String> replicas,
-    boolean onlyMoves) {
+    boolean onlyMoves,
+    @Nullable RestoreStatus restore) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
@@ -136,7 +139,8 @@ public record MonitorConfig(
         repairs == null
             ? Map.of()
             : addresses(nodes.stream().filter(selector.or(node -> node.matches(Map.of())))),
-        repairs != null && !spec.wantsRepairs());
+        repairs != null && !spec.wantsRepairs(),
+        topology.getStatus() == null ? null : topology.getStatus().restore());
   }
 
   /** Whether the mode is Repair. */

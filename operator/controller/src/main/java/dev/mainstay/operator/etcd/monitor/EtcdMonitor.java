@@ -83,6 +83,7 @@ final class EtcdMonitor {
             factory,
             view -> SpacePlanner.plan(targets(), view).map(plan -> plan.withNote(cure.progress())));
     factory.disruptions().recorded(first.guard());
+    prober.recorded(first.restore());
     prober.listen(factory::observed);
     prober.listen(seen -> repairMemory = RepairMemory.next(repairMemory, facts(seen, seen.time())));
     prober.listen(this::remember);
@@ -203,6 +204,7 @@ final class EtcdMonitor {
     }
     watch = now;
     factory.disruptions().recorded(now.guard());
+    prober.recorded(now.restore());
     return true;
   }
 

@@ -65,6 +65,7 @@ public record EtcdObservation(
         view.latest().nodes().stream().map(node -> node.ready()).toList(),
         view.orphans().size(),
         view.stuckLearners().size(),
-        view.nodesWithoutMember());
+        view.nodesWithoutMember(),
+        view.restore());
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.observe;
 
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.EtcdClient;
 import dev.mainstay.operator.etcd.client.Failure;
@@ -56,8 +57,10 @@ public final class EtcdProber implements AutoCloseable {
   private final ProbeTimes times;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final MetricsReader metrics;
+  private final RestoreRecordReader restoreRecord;
   private final List<Consumer<EtcdObservation>> listeners = new CopyOnWriteArrayList<>();
   private volatile @Nullable EtcdObservation latest;
+  private volatile @Nullable RestoreStatus writtenRestore;
   private TopologyView first = TopologyView.INITIAL;
   private long detailsRead;
   private @Nullable Long slowRound;
@@ -84,6 +87,12 @@ public final class EtcdProber implements AutoCloseable {
     this.nanos = nanos;
     this.times = times;
     this.metrics = new MetricsReader(client, detour, times, nanos, threads);
+    this.restoreRecord = new RestoreRecordReader(client, times.callTimeout().dividedBy(4));
+  }
+
+  /** Takes note of the restore in the status of the resource. */
+  public void recorded(@Nullable RestoreStatus restore) {
+    writtenRestore = restore;
   }
 
   /** Continues with the knowledge of an earlier process. Call it before {@link #start}. */
@@ -181,7 +190,9 @@ public final class EtcdProber implements AutoCloseable {
             problem,
             performance,
             now.otherNodes(),
-            now.backupRuns());
+            now.backupRuns(),
+            restoreRecord.text(),
+            writtenRestore);
     TopologyView view = TopologyViewUpdater.next(before, round, now.rules(times.hold()));
     boolean changed = last == null || !EtcdObservation.publishesTheSame(before, view);
     boolean second = last != null && !last.confirmed();
@@ -234,7 +245,9 @@ public final class EtcdProber implements AutoCloseable {
       }
     }
     detailsRead = counter;
-    return ask(addresses, probe);
+    List<Answer> answers = ask(addresses, probe);
+    restoreRecord.refresh(addresses, answers, counter);
+    return answers;
   }
 
   private List<Answer> ask(Map<String, URI> addresses, MemberProbe probe)

@@ -1,8 +1,10 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All answers of one round, with everything else that was known at that time.
@@ -18,6 +20,9 @@ import java.util.Map;
  * @param performance the measurements that are available; they are read independently of the rounds
  * @param otherNodes the nodes that the resource does not select; there may be thousands
  * @param backupRuns whether a backup is being taken
+ * @param restoreRecord the value of {@link RestoreRecord#KEY}, which may be empty; null if it could
+ *     not be read
+ * @param writtenRestore the restore in the status of the resource
  */
 public record Round(
     Instant time,
@@ -28,7 +33,9 @@ public record Round(
     String credentialProblem,
     Performance performance,
     List<NodeFact> otherNodes,
-    boolean backupRuns) {
+    boolean backupRuns,
+    @Nullable String restoreRecord,
+    @Nullable RestoreStatus writtenRestore) {
   public Round {
     nodes = List.copyOf(nodes);
     zones = Map.copyOf(zones);

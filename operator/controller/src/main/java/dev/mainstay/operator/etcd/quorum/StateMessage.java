@@ -1,16 +1,26 @@
 package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.Assessment.Obstacle;
 import dev.mainstay.operator.status.Excerpt;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The text that explains a state. Conditions, Events, log and history use the same text. */
 public final class StateMessage {
   private static final int MAX = 500;
+
+  /** While nodes are to rejoin after a restore, that advice replaces the one for these. */
+  private static final Set<Concern> TOO_FEW =
+      Set.of(
+          Concern.BELOW_MINIMUM,
+          Concern.EVEN_VOTERS,
+          Concern.OTHER_COUNT,
+          Concern.NODE_WITHOUT_MEMBER);
 
   private StateMessage() {}
 
@@ -18,23 +28,36 @@ public final class StateMessage {
    * Explains the state after one round. The text contains no times or counters, so it stays the
    * same while nothing changes.
    */
-  static String of(State state, Assessment seen, Set<Concern> concerns) {
-    return text(state, seen, concerns, seen.alarms(), seen.findings());
+  static String of(
+      State state, Assessment seen, Set<Concern> concerns, @Nullable RestoreStatus restore) {
+    return text(state, seen, concerns, seen.alarms(), seen.findings(), restore);
   }
 
   /** Explains the published state of a view. */
   public static String of(TopologyView view) {
     ActiveConcerns troubles = view.troubles();
     return text(
-        view.state(), view.latest(), troubles.published(), troubles.alarms(), view.findings());
+        view.state(),
+        view.latest(),
+        troubles.published(),
+        troubles.alarms(),
+        view.findings(),
+        view.restore());
   }
 
   private static String text(
       State state,
       Assessment seen,
-      Set<Concern> concerns,
+      Set<Concern> found,
       List<Alarm> alarms,
-      List<MemberResult> findings) {
+      List<MemberResult> findings,
+      @Nullable RestoreStatus restore) {
+    String rejoin =
+        state == State.QuorumLost || state == State.Unknown ? "" : RestoreRecord.advice(restore);
+    Set<Concern> concerns =
+        found.stream()
+            .filter(c -> rejoin.isEmpty() || !TOO_FEW.contains(c))
+            .collect(Collectors.toSet());
     String text =
         switch (state) {
           case SplitBrain ->
@@ -62,7 +85,7 @@ public final class StateMessage {
           case Healthy ->
               problems(findings).isEmpty() ? "All voters participate." : problems(findings);
         };
-    return Excerpt.cut(text.strip(), MAX);
+    return Excerpt.cut((text.strip() + " " + rejoin).strip(), MAX);
   }
 
   private static String problems(List<MemberResult> findings) {

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.MemberStatus.IfLost;
 import dev.mainstay.api.v1alpha1.MemberStatus.RaftLag;
 import dev.mainstay.api.v1alpha1.QuorumStatus.Precision;
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param lossPrecision how certain a lost quorum is; None unless it is lost
  * @param lastProven time of the last successful linearizable read; null if there was none
  * @param hold see {@link Rules#hold()}
+ * @param restore the restore from which this cluster has its data; null if none is known
  */
 public record TopologyView(
     @Nullable Instant firstRound,
@@ -49,7 +51,8 @@ public record TopologyView(
     Links links,
     Disks disks,
     Cordons cordons,
-    Duration hold) {
+    Duration hold,
+    @Nullable RestoreStatus restore) {
   static final int NOT_KNOWN = Integer.MIN_VALUE;
 
   /** Before the first round. */
@@ -78,7 +81,8 @@ public record TopologyView(
         Links.NONE,
         Disks.NONE,
         Cordons.NONE,
-        Rules.DEFAULT_HOLD);
+        Rules.DEFAULT_HOLD,
+        null);
   }
 
   public TopologyView {

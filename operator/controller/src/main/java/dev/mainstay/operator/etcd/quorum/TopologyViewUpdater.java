@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.quorum;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.QuorumStatus.Precision;
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
 import dev.mainstay.operator.etcd.quorum.TopologyView.Leader;
 import dev.mainstay.operator.etcd.quorum.TopologyView.StateChange;
@@ -67,6 +68,7 @@ public final class TopologyViewUpdater {
     boolean unfounded = blind && statesQuorum(before.state());
     Settled settled =
         settle(before, raw, urgent || unfounded, flaw(tracks.values(), disks), now, rules);
+    RestoreStatus restore = RestoreRecord.next(before.restore(), round, seen);
     return new TopologyView(
         firstRound,
         now,
@@ -83,11 +85,12 @@ public final class TopologyViewUpdater {
         seen,
         ActiveConcerns.next(before.troubles(), concerns, seen),
         ages,
-        history(before, settled, seen, concerns),
+        history(before, settled, seen, concerns, restore),
         links,
         disks,
         Cordons.of(round),
-        rules.hold());
+        rules.hold(),
+        restore);
   }
 
   /**
@@ -240,7 +243,11 @@ public final class TopologyViewUpdater {
   }
 
   private static List<StateChange> history(
-      TopologyView before, Settled settled, Assessment seen, Set<Concern> concerns) {
+      TopologyView before,
+      Settled settled,
+      Assessment seen,
+      Set<Concern> concerns,
+      @Nullable RestoreStatus restore) {
     if (settled.state == before.state() || settled.since == null) {
       return before.history();
     }
@@ -250,7 +257,7 @@ public final class TopologyViewUpdater {
             settled.since,
             before.state(),
             settled.state,
-            StateMessage.of(settled.state, seen, concerns)));
+            StateMessage.of(settled.state, seen, concerns, restore)));
     return all.subList(Math.max(0, all.size() - HISTORY), all.size());
   }
 }

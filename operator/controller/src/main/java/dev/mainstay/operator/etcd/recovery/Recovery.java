@@ -40,8 +40,10 @@ public record Recovery(
     boolean replaced = roster.replacedBy(seen.membership());
     if (seen.quorate()) {
       Instant since = replacedAt == null ? now : replacedAt;
+      // The steps use a member's own data, so nobody who has restored a backup is following them.
+      boolean fromBackup = view.restore() != null && view.restore().backup() != null;
       return replaced && seen.participating() < roster.voters() && now.isBefore(since.plus(LONGEST))
-          ? new Recovery(roster, followed(seen) ? plan : null, since, apiFailed)
+          ? new Recovery(roster, followed(seen) && !fromBackup ? plan : null, since, apiFailed)
           : new Recovery(roster.after(seen, now), null, null, false);
     }
     boolean failed = !targets.apiReachable() || (plan != null && apiFailed);

@@ -9,8 +9,10 @@ import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.client.MemberStatus;
 import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.RestoreRecord;
 import dev.mainstay.operator.etcd.quorum.Storage;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
+import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Timestamps;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides which actions to recommend. At most one of them comes with a command. */
 public final class Recommender {
   private static final long MIB_PER_MINUTE = 512;
+  private static final int LONGEST_WHY = 512;
 
   private Recommender() {}
 
@@ -64,12 +67,15 @@ public final class Recommender {
       EtcdFacts seen, RepairMemory memory, Proposal proposal, List<Blocker> objections) {
     Instant since = memory.since().getOrDefault(proposal, seen.now());
     boolean free = objections.isEmpty();
+    String rejoin = proposal.removesMember() ? RestoreRecord.advice(seen.view().restore()) : "";
+    String why =
+        why(seen, proposal)
+            + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : "");
     return new PlannedAction(
         proposal.type(),
         proposal.memberId() == 0 ? null : Member.hex(proposal.memberId()),
         seen.finding(proposal.memberId()).map(MemberResult::title).orElse(null),
-        why(seen, proposal)
-            + (seen.targets().layout() == Layout.K3S ? " " + Etcdctl.NOT_IN_K3S : ""),
+        Excerpt.cut((why + " " + rejoin).strip(), LONGEST_WHY),
         Timestamps.format(since),
         free ? command(seen, memory, proposal).orElse(null) : null,
         free ? null : objections);

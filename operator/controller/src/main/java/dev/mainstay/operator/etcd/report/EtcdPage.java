@@ -9,6 +9,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.operator.etcd.backup.BackupLine;
 import dev.mainstay.operator.etcd.drain.GuardLines;
+import dev.mainstay.operator.etcd.quorum.RestoreRecord;
 import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
 import dev.mainstay.operator.status.TextTable;
 import java.util.ArrayList;
@@ -103,6 +104,9 @@ public final class EtcdPage {
     }
     if (status.backup() != null) {
       line("BACKUP    " + BackupLine.of(status.backup()));
+    }
+    if (status.restore() != null) {
+      line("RESTORE   " + RestoreRecord.describe(status.restore()));
     }
     line("");
   }

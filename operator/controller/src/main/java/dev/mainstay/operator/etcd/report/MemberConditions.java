@@ -16,6 +16,7 @@ import dev.mainstay.operator.etcd.quorum.ActiveConcerns;
 import dev.mainstay.operator.etcd.quorum.Alarm;
 import dev.mainstay.operator.etcd.quorum.Concern;
 import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.quorum.RestoreRecord;
 import dev.mainstay.operator.etcd.quorum.Rules;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.Defragmentation;
@@ -159,6 +160,10 @@ final class MemberConditions {
           "%s: a learner that was not promoted within %d minutes blocks every further join. Promote"
                   .formatted(titles(view.stuckLearners()), Rules.LEARNER_TIMEOUT.toMinutes())
               + " it, or remove it and join again.");
+    }
+    String rejoin = RestoreRecord.advice(view.restore());
+    if (!rejoin.isEmpty()) {
+      return inconsistent(EtcdReason.NODE_WITHOUT_MEMBER, rejoin);
     }
     if (!view.nodesWithoutMember().isEmpty()) {
       return inconsistent(

@@ -9,6 +9,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.backup.BackupReport;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
@@ -98,11 +99,20 @@ public final class StatusFactory {
       boolean paused,
       @Nullable GuardStatus guard) {
     return withGuard(
-        isStale(seen)
-            ? stale(seen, before, generation, paused)
-            : advice.apply(
-                seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused)),
-        guard);
+            isStale(seen)
+                ? stale(seen, before, generation, paused)
+                : advice.apply(
+                    seen, fresh(seen, disruptions.of(seen, guard), before, generation, paused)),
+            guard)
+        .withRestore(restore(seen, before));
+  }
+
+  /** Without a current quorum, this replica may still see the cluster from before the restore. */
+  private @Nullable RestoreStatus restore(
+      EtcdObservation seen, @Nullable EtcdTopologyStatus before) {
+    RestoreStatus written = before == null ? null : before.restore();
+    boolean current = !isStale(seen) && seen.view().latest().quorate();
+    return current || written == null ? seen.view().restore() : written;
   }
 
   public static EtcdTopologyStatus withGuard(
@@ -132,7 +142,8 @@ public final class StatusFactory {
       @Nullable EtcdTopologyStatus before,
       long generation,
       boolean paused) {
-    return unknown(reason, stalled, summary, null, null, before, generation, paused);
+    return unknown(reason, stalled, summary, null, null, before, generation, paused)
+        .withRestore(before == null ? null : before.restore());
   }
 
   /**
@@ -225,7 +236,7 @@ public final class StatusFactory {
         members.nodesWithoutMember(),
         disruption.toStatus(seen.time().plus(VALID_FOR)),
         new Probe(Timestamps.format(seen.time())),
-        history,
+        History.naming(view.restore(), history),
         conditions,
         null,
         null,

@@ -79,15 +79,14 @@ class EtcdProberTest {
   }
 
   @Test
-  void roundSendsThreeRequestsPerMember() throws Exception {
+  void roundSendsThreeRequestsPerMemberAndOneForTheRestore() throws Exception {
     // When
     rounds(2);
 
     // Then
-    assertThat(etcd.calls).hasValue(2 * 3 * 3);
     assertThat(etcd.byKind)
-        .containsOnlyKeys("status", "linearizable read", "local member list")
-        .allSatisfy((kind, count) -> assertThat(count).isEqualTo(2 * 3));
+        .containsExactlyInAnyOrderEntriesOf(
+            Map.of("status", 6, "linearizable read", 6, "local member list", 6, "local read", 2));
   }
 
   @Test
@@ -109,7 +108,15 @@ class EtcdProberTest {
       // Then
       assertThat(etcd.byKind)
           .containsExactlyInAnyOrderEntriesOf(
-              Map.of("status", 3, "linearizable read", 5 * 3, "local member list", 3));
+              Map.of(
+                  "status",
+                  3,
+                  "linearizable read",
+                  5 * 3,
+                  "local member list",
+                  3,
+                  "local read",
+                  1));
       assertThat(prober.latest().orElseThrow().view().state()).isEqualTo(State.Healthy);
     }
   }
@@ -142,7 +149,7 @@ class EtcdProberTest {
     TopologyView view = rounds(2);
 
     // Then
-    assertThat(etcd.calls).hasValue(2 * 3 * 3);
+    assertThat(etcd.calls).hasValue(2 * (3 * 3 + 1));
     assertThat(view.troubles().alarms()).containsExactly(new Alarm(Alarm.Kind.NOSPACE, 3));
     assertThat(view.findings()).allMatch(MemberResult::good);
   }

@@ -43,7 +43,7 @@ class ExternalEtcdTest {
       assertThat(view.state()).isEqualTo(State.Healthy);
       assertThat(view.faultToleranceNow()).hasValue(1);
       assertThat(view.findings()).extracting(MemberResult::node).containsOnlyNulls();
-      assertThat(etcd.calls).hasValue(2 * 3 * 3 + 3); // the third round is at rest
+      assertThat(etcd.calls).hasValue(2 * (3 * 3 + 1) + 3); // the third round is at rest
     }
   }
 

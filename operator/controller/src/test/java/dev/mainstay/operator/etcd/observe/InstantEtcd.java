@@ -70,6 +70,11 @@ public class InstantEtcd implements EtcdClient {
   }
 
   @Override
+  public String localValue(URI url, String key, Duration timeout) throws EtcdCallException {
+    return "";
+  }
+
+  @Override
   public MemberView localMembers(URI url, Duration timeout) {
     return new MemberView(
         0xC1,

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.quorum;
 
+import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.EtcdSamples;
 import dev.mainstay.operator.etcd.client.EtcdClient.MemberView;
 import dev.mainstay.operator.etcd.client.EtcdClient.ReadProof;
@@ -100,6 +101,9 @@ public final class SimulatedEtcd {
   /** Index of the member that leads while it takes part. */
   public int preferredLeader;
 
+  public @Nullable String restoreRecord;
+  public @Nullable RestoreStatus writtenRestore;
+
   public long term = 7;
   private Instant now = START;
   private TopologyView view = TopologyView.INITIAL;
@@ -124,6 +128,17 @@ public final class SimulatedEtcd {
 
   public SimulatedEtcd set(int index, Fate fate) {
     fates.set(index, fate);
+    return this;
+  }
+
+  /** Replaces the members. The other nodes of cp-1 to cp-3 stay, and run none. */
+  public SimulatedEtcd become(Fate... members) {
+    fates.clear();
+    fates.addAll(List.of(members));
+    otherNodes.clear();
+    for (int i = members.length; i < 3; i++) {
+      otherNodes.add(EtcdSamples.node("cp-" + (i + 1), host(i), true));
+    }
     return this;
   }
 
@@ -204,7 +219,9 @@ public final class SimulatedEtcd {
         credentialProblem,
         performance.with(disks.addTo(links.pages(now, connected))),
         List.of(),
-        backupRuns);
+        backupRuns,
+        restoreRecord,
+        writtenRestore);
   }
 
   private NodeFact node(int i) {

@@ -17,7 +17,7 @@ class StateMessageTest {
     Assessment seen = SimulatedEtcd.withDown(3, 1).rounds(2).latest();
 
     // When, Then
-    assertThat(StateMessage.of(State.Healthy, seen, Set.of())).startsWith("cp-3: no answer");
+    assertThat(StateMessage.of(State.Healthy, seen, Set.of(), null)).startsWith("cp-3: no answer");
   }
 
   /** The schema refuses an even {@code expectations.members}. */

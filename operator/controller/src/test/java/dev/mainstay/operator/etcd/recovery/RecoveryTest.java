@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.RecoveryPlan;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.operator.etcd.quorum.RestoreRecordTest;
 import dev.mainstay.operator.status.Layout;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,6 +75,19 @@ class RecoveryTest {
 
     // When, Then
     assertThat(replica.then(REFUSED, 1).restore(2).plan()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "backup {0}, cluster {1}: plan stays {2}")
+  @CsvSource({"etcd-1, c2, false", "'', c2, true", "etcd-1, c1, true"})
+  void planEndsWhenABackupWasRestoredOnItsMember(String backup, String cluster, boolean stays) {
+    // Given
+    lost();
+    replica.restoreRecord =
+        "backup=%s\ncluster-id=00000000000000%s\n".formatted(backup, cluster)
+            + RestoreRecordTest.RECORD;
+
+    // When, Then
+    assertThat(replica.restore(1).plan().isPresent()).isEqualTo(stays);
   }
 
   @Test

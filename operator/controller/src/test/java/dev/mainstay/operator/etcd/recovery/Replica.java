@@ -12,6 +12,8 @@ import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
 import dev.mainstay.operator.etcd.quorum.Answer;
 import dev.mainstay.operator.etcd.quorum.NodeFact;
+import dev.mainstay.operator.etcd.quorum.Performance;
+import dev.mainstay.operator.etcd.quorum.Round;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.quorum.TopologyViewUpdater;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +55,7 @@ final class Replica {
   String version = "3.6.6";
   List<String> errors = List.of();
   long cluster = 0xC1;
+  String restoreRecord = "";
   TopologyView view = TopologyView.INITIAL;
 
   /** The last file that was offered. */
@@ -116,7 +120,19 @@ final class Replica {
       now = now.plus(interval);
       EtcdTargets targets = targets();
       List<Answer> answers = machines.stream().map(this::answer).toList();
-      var round = EtcdSamples.round(now, targets.nodes(), targets.apiReachable(), answers);
+      var round =
+          new Round(
+              now,
+              targets.nodes(),
+              targets.apiReachable(),
+              answers,
+              Map.of(),
+              "",
+              Performance.NONE,
+              List.of(),
+              false,
+              restoreRecord,
+              null);
       view = TopologyViewUpdater.next(view, round, SimulatedEtcd.RULES);
       recovery = recovery.next(targets, view, 9430, backups);
       file = RecoveryFile.of(machine(1).node, targets, view, recovery, 9430, backups).orElse(file);

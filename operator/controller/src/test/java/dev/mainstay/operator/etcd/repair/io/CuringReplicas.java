@@ -110,7 +110,8 @@ final class CuringReplicas {
         null,
         repairs,
         NODES.stream().collect(Collectors.toMap(node -> node, node -> node)),
-        onlyMoves);
+        onlyMoves,
+        null);
   }
 
   private NoSpaceRecoveryCalls calls(EtcdClient client) {

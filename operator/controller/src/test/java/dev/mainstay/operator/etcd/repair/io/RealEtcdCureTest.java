@@ -62,7 +62,8 @@ class RealEtcdCureTest {
                   null,
                   RepairStatus.EMPTY,
                   Map.of(),
-                  false)));
+                  false,
+                  null)));
 
       // Then
       await()
