@@ -52,6 +52,25 @@ install_script() {
     put restore 700 <"$SCRIPT"
 }
 
+# absent FOLDER NAME... succeeds only if that path certainly does not exist. A link may lead out of the mount,
+# and "test -e" also fails if we may not look.
+absent() {
+  at=$1
+  shift
+  for name; do
+    [ ! -L "$at" ] && names=$(ls "$at/" 2>/dev/null) || return 1
+    printf '%s\n' "$names" | grep -qxF "$name" || return 0
+    at=$at/$name
+  done
+  return 1
+}
+
+# The script reads the manifests with kubectl.
+lacks_kubectl() {
+  [ -d "${USR:-/nonexistent}/bin" ] && [ ! -e "$USR/bin/kubectl" ] && [ -f "$FROM" ] && grep -qsF /var/lib/mainstay/etcd/restore "$file" &&
+    absent "$TO" etcd kubectl && absent "$USR" local bin kubectl && absent "$USR" bin kubectl
+}
+
 while true; do
   if [ -f "$FROM" ] && [ ! -L "$FROM" ] && [ -s "$FROM" ] && ! cmp -s "$FROM" "$file"; then
     if ! private "$TO"; then
@@ -69,6 +88,11 @@ while true; do
     complain "the script /var/lib/mainstay/etcd/restore cannot be installed${error:+ ($error)}. Its folder and the one above need room, and must belong to root alone" restore
   elif [ -e "$REPORT" ]; then
     rm -f "$REPORT"
+  fi
+  if lacks_kubectl; then
+    touch "$REPORT.kubectl" || true
+  elif [ -e "$REPORT.kubectl" ]; then
+    rm -f "$REPORT.kubectl"
   fi
   # In the background, so that a termination signal is not kept waiting.
   sleep "$INTERVAL" &

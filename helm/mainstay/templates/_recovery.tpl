@@ -14,6 +14,7 @@ the sidecar for the certificates, so that nothing it copies can be a key.
   env:
   - {name: FROM, value: /state/recovery.txt}
   - {name: TO, value: /host/mainstay}
+  - {name: USR, value: /host/usr}
   - {name: SCRIPT, value: /app/backup/restore}
   {{- $backup := .Values.backup | default dict }}
   {{- if and $backup.enabled $backup.hostPath (ne (toString $backup.hostPath) "/var/lib/mainstay/etcd") }}
@@ -36,12 +37,16 @@ the sidecar for the certificates, so that nothing it copies can be a key.
   volumeMounts:
   - {name: state, mountPath: /state, readOnly: true}
   - {name: host-recovery, mountPath: /host/mainstay}
+  - {name: host-usr, mountPath: /host/usr, readOnly: true}
   - {name: recovery-report, mountPath: /report}
 {{- end }}
 
 {{- define "mainstay.recoveryFile.volume" -}}
 - name: host-recovery
   hostPath: {path: /var/lib/mainstay, type: DirectoryOrCreate}
+# To see whether the node has kubectl. It has no type, so no check of the kubelet can keep the pod from starting.
+- name: host-usr
+  hostPath: {path: /usr}
 # In memory, so that a full disk can be reported.
 - name: recovery-report
   emptyDir: {medium: Memory, sizeLimit: 1Mi}

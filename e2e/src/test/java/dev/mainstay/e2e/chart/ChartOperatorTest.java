@@ -87,8 +87,9 @@ class ChartOperatorTest {
 
     // Then
     assertThat(hostPaths(pod))
-        .hasSize(4)
-        .allMatch(path -> path.matches("/(var/lib|etc/kubernetes)/.+"));
+        .hasSize(5)
+        .allMatch(path -> path.matches("/(var/lib|etc/kubernetes)/.+|/usr"));
+    assertThat(pod.findValues("hostPath")).map(JsonNode::toString).contains("{\"path\":\"/usr\"}");
   }
 
   @Test

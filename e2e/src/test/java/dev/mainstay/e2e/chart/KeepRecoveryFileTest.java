@@ -14,12 +14,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script of the sidecar recovery-file. The e2e tests the file ownership. */
 class KeepRecoveryFileTest {
   @TempDir Path state;
   @TempDir Path host;
   @TempDir Path image;
+  @TempDir Path usr;
   private Path from;
   private Path copy;
   private Process script;
@@ -41,6 +44,8 @@ class KeepRecoveryFileTest {
         .environment()
         .put("SCRIPT", Files.writeString(image.resolve("restore"), "shipped").toString());
     builder.environment().put("BACKUPS", "/mnt/backups");
+    builder.environment().put("USR", usr.toString());
+    Files.createDirectory(usr.resolve("bin"));
     script = builder.start();
   }
 
@@ -62,6 +67,7 @@ class KeepRecoveryFileTest {
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(copy)))
         .isEqualTo("rw-r--r--");
     assertThat(host.resolve("etcd")).doesNotExist();
+    assertThat(state.resolve("problem.kubectl")).doesNotExist();
   }
 
   @Test
@@ -97,6 +103,35 @@ class KeepRecoveryFileTest {
     await()
         .untilAsserted(() -> assertThat(state.resolve("problem")).content().contains("root alone"));
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "touch bin/kubectl",
+        "ln -s /absent bin/kubectl",
+        "mkdir -p local/bin; touch local/bin/kubectl",
+        "ln -s /absent/kubectl $0/etcd/kubectl",
+        "ln -s /absent local",
+        "touch local",
+        "rmdir bin"
+      })
+  void kubectlIsReportedOnlyWhileItIsCertainlyMissing(String change) throws Exception {
+    // Given
+    Path report = state.resolve("problem.kubectl");
+    Files.writeString(from, "run /var/lib/mainstay/etcd/restore");
+    await().until(() -> Files.exists(report));
+
+    // When
+    new ProcessBuilder("/bin/sh", "-c", change, host.toString())
+        .directory(usr.toFile())
+        .start()
+        .waitFor();
+
+    // Then
+    await().untilAsserted(() -> assertThat(report).doesNotExist());
+    assertThat(state.resolve("problem")).doesNotExist();
+    assertThat(script.isAlive()).isTrue();
   }
 
   @Test
@@ -148,7 +183,8 @@ class KeepRecoveryFileTest {
 
     // Then
     assertThat(sidecar.path("volumeMounts").findValuesAsText("name"))
-        .containsExactly("state", "host-recovery", "recovery-report");
+        .containsExactly("state", "host-recovery", "host-usr", "recovery-report");
+    assertThat(sidecar.at("/volumeMounts/2/readOnly").asBoolean()).isTrue();
     assertThat(sidecar.at("/securityContext/capabilities").toString())
         .isEqualTo("{\"drop\":[\"ALL\"]}");
   }

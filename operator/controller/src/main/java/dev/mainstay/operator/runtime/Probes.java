@@ -80,6 +80,7 @@ final class Probes implements AutoCloseable {
   final NoSpaceRecoveryNotes cures;
   final EtcdMonitors etcd;
   final Supplier<String> recoveryFileProblem;
+  final Supplier<String> recoveryProblems;
   final RecoveryFileProblems recoveryFiles;
   final Optional<PoolDependencies> pools;
   final KnownPools knownPools;
@@ -135,12 +136,21 @@ final class Probes implements AutoCloseable {
             MetricsPort.TIMEOUT);
     var recoveryFile = new RecoveryFileWriter(settings.stateDir(), threads);
     recoveryFileProblem = () -> recoveryFile.problem(settings.recoveryReport()) + "\n";
+    recoveryProblems = () -> recoveryFile.problems(settings.recoveryReport());
     recoveryFiles =
         new RecoveryFileProblems(
             node ->
                 IpAddress.parse(node.address())
                     .flatMap(
-                        at -> fetcher.text(at, settings.httpPort(), RecoveryFileProblems.PATH)),
+                        at ->
+                            fetcher
+                                .text(at, settings.httpPort(), RecoveryFileProblems.PATH)
+                                .or(
+                                    () ->
+                                        fetcher.text(
+                                            at,
+                                            settings.httpPort(),
+                                            RecoveryFileProblems.CAUSE_PATH))),
             threads,
             nanos);
     cures =

@@ -75,7 +75,8 @@ record ReplicaPages(
               return probes.registry.scrape();
             })
         .text(MetricsPort.PATH, probes.etcdMetrics::excerpt)
-        .text(RecoveryFileProblems.PATH, probes.recoveryFileProblem)
+        .text(RecoveryFileProblems.PATH, probes.recoveryProblems)
+        .text(RecoveryFileProblems.CAUSE_PATH, probes.recoveryFileProblem)
         .text(RestoreScript.PAGE, RestoreScript::text)
         .json(NoSpaceRecoveryNotes.PATH, probes.cures::page)
         .json(ComponentWatch.PATH, probes.components::page)

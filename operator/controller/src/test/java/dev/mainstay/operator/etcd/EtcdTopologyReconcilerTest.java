@@ -429,6 +429,28 @@ class EtcdTopologyReconcilerTest {
     assertThat(leader.status().conditions()).noneMatch(c -> c.message().contains("recovery file"));
   }
 
+  @Test
+  void missingKubectlIsAWarningOfItsOwn() {
+    // Given
+    replica.recoveryPages =
+        Map.of("cp-1", "kubectl-missing\n\n", "cp-2", "\n", "cp-3", "kubectl-missing\ndisk full\n");
+
+    // When
+    replica.rounds(40);
+
+    // Then
+    assertThat(replica.status().warnings())
+        .satisfiesExactly(
+            file ->
+                assertThat(file.message())
+                    .contains("not written on cp-3. cp-3 reports: disk full."),
+            kubectl -> assertThat(kubectl.message()).contains("on cp-1, cp-3.", "ln -s PATH"));
+    assertThat(replica.events).containsOnlyOnce("warning KubectlMissing");
+    replica.recoveryPages = Map.of("cp-1", "\n", "cp-3", "\n");
+    replica.rounds(40);
+    assertThat(replica.status().warnings()).isEmpty();
+  }
+
   /** The replica that leads, with the object that the API server stores. */
   private static final class Replica implements EventRecorder {
     final SimulatedProber prober;

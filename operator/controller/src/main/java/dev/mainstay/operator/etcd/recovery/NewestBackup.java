@@ -9,7 +9,11 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The sentences of the plan and of the file that name the newest backup. */
+/**
+ * The sentences of the plan and of the file that name the newest backup. The script {@code restore}
+ * reads the words "newest verified backup is NAME on node NODE," and the quoted "FOLDER/restore
+ * plan" from the recovery file, so keep that wording.
+ */
 final class NewestBackup {
   private NewestBackup() {}
 

@@ -45,6 +45,12 @@ public final class RecoveryFileWriter {
     }
   }
 
+  /** The text of {@link RecoveryFileProblems#PATH}. {@code sidecar}: its report. */
+  public String problems(Path sidecar) {
+    boolean missing = Files.exists(Path.of(sidecar + ".kubectl"));
+    return (missing ? RecoveryFileProblems.NO_KUBECTL : "") + problem(sidecar) + "\n";
+  }
+
   private void save() {
     synchronized (file) {
       try {

@@ -33,6 +33,20 @@ class RecoveryFileWriterTest {
     assertThat(writer.problem(folder.resolve("none"))).isEmpty();
   }
 
+  @Test
+  void missingKubectlIsNotOnThePageThatOlderReplicasRead() throws Exception {
+    // Given
+    var writer = new RecoveryFileWriter(folder, Runnable::run);
+    Path report = folder.resolve("problem");
+
+    // When
+    Files.createFile(folder.resolve("problem.kubectl"));
+
+    // Then
+    assertThat(writer.problems(report)).isEqualTo("kubectl-missing\n\n");
+    assertThat(writer.problem(report)).isEmpty();
+  }
+
   @ParameterizedTest(name = "{0} after {1} hours: dated {2} hours later")
   @CsvSource({"same, 23, 0", "same, 24, 24", "other, 1, 1"})
   void recoveryFileIsWrittenAfterChangeAndOnceADay(String body, int hours, int dated) {
