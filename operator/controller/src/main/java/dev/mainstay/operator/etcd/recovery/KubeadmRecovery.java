@@ -52,7 +52,7 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
             + " is missing or too old, this fetches it from the status page.",
         FIND,
         """
-        if grep -qs command_rebuild "$restore"; then exit; fi
+        if grep -qs read_manifest "$restore"; then exit; fi
         umask 077; mkdir -p %1$s; cd %1$s
         curl -fsS --noproxy '*' -m 30 -o download 127.0.0.1:%2$s%3$s &&
           echo '%4$s  download' | sha256sum -c --status ||
