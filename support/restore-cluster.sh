@@ -122,8 +122,8 @@ poll() {
     elif ! $running; then
       if ! wait "${pids[i]}" 2>/dev/null; then
         error=$(output_of "$i" | sed -n '/^Error: /,$p')
-        [[ -n $error ]] || error=$(output_of "$i" | tail -n 3)
-        errors="$errors"$'\n'"${nodes[i]}, \"restore ${commands[i]}\": ${error:-the connection has ended}"
+        [[ -n $error ]] || error="the command or its connection has ended. The last output was: $(output_of "$i" | tail -n 1)"
+        errors="$errors"$'\n'"${nodes[i]}, \"restore ${commands[i]}\": ${error#Error: }"
       fi
       unset "pids[$i]"
     fi
@@ -453,6 +453,7 @@ confirm() {
   local answer asked="$action $first $others $source $restored"
   printf "To continue, type the cluster's name (%s): " "$(fact 0 name)"
   read -r answer
+  [[ -t 0 ]] || say ""
   [[ ${answer%$'\r'} == "$(fact 0 name)" ]] || fail "that is not the cluster's name. Nothing was changed." "Run this command again."
   # The question may have been open for long.
   survey "${survey_options[@]}"

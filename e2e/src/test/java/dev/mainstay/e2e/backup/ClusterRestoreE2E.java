@@ -160,7 +160,7 @@ class ClusterRestoreE2E {
         "export ETCD_IMAGE=$(awk '/image:/ { print $2 }' /etc/kubernetes/manifests/etcd.yaml)\n";
     System.out.println(admin.page().run(image + RESTORE + " rebuild --yes", client));
     onNode(client, "undo").orThrow("undo");
-    assertThat(succeeded(alone + " --rebuild cp-1")).contains("these nodes are voters: cp-1.");
+    assertThat(succeeded(alone)).contains("from the data of cp-1", "are voters: cp-1.");
     boot(others.getFirst());
     var _ = succeeded(admin.recovery() + " --gone cp-3");
     boot(others.getLast());

@@ -41,10 +41,18 @@ json_revision() { sed -n 's/.*"revision":\([0-9]*\).*/\1/p'; }
 # revision_in FILE LIMIT also checks the file's structure. It waits while an etcd has the file open.
 revision_in() { timeout --foreground "$2" "$restorer" snapshot status "$1" -w json | json_revision; }
 
-# A member that has started without a quorum may answer no client.
+metrics_revision() {
+  local url value
+  url=$(flag etcd listen-metrics-urls)
+  [[ $url == http://* ]] || return
+  value=$(curl -gsf --noproxy '*' -m 5 "${url%%,*}/metrics" | sed -n 's/^etcd_debugging_mvcc_current_revision //p') &&
+    [[ $value =~ ^[0-9][0-9.e+]*$ ]] && printf '%.0f\n' "$value"
+}
+
+# A member that has started without a quorum answers no client, but serves its metrics.
 own_revision() {
   if programs_of_member >/dev/null; then
-    ctl "$client_url" endpoint status -w json | json_revision
+    metrics_revision || ctl "$client_url" endpoint status -w json | json_revision
   else
     use_tools "$BACKUPS/bin" restore && revision_in "$data/member/snap/db" 20
   fi
