@@ -100,10 +100,14 @@ show_progress() {
   while IFS= read -r line; do
     ((++count > shown[$1])) || continue
     case $line in
-      *' ...' | Warning:* | Moved* | Wrote* | '  '[0-9]*' s: '* | Kubernetes* | 'There is a newer'*)
-        printf '%4d s  %s: %s\n' $((SECONDS - start)) "${nodes[$1]}" "${line//[![:print:]]/}"
-        ;;
+      # The dry run has shown these, and only "stop" has pods to stop.
+      Kubernetes* | 'There is a newer'*) [[ -z $begun ]] || continue ;;
+      Stopping*) [[ ${commands[$1]} != now && ${commands[$1]} != rejoin ]] || continue ;;
+      '  '[0-9]*' s: '*) line="still waiting, ${line#  }" ;;
+      *' ...' | Warning:* | Moved* | Wrote*) ;;
+      *) continue ;;
     esac
+    printf '%4d s  %s: %s\n' $((SECONDS - start)) "${nodes[$1]}" "${line//[![:print:]]/}"
   done <"$work/$1"
   shown[$1]=$count
 }
@@ -165,7 +169,7 @@ names() {
 }
 
 ask_nodes() {
-  local i since=$SECONDS
+  local i since=$SECONDS remedy=''
   while :; do
     for i in $all; do launch "$i" facts "$@"; done
     await_all
@@ -176,17 +180,18 @@ ask_nodes() {
       [[ $(fact "$i" facts) =~ ^($FACTS_FORMAT)?$ ]] ||
         fail "$script on ${nodes[i]} is from another version of Mainstay than this script." \
           "Copy it from a node that has the right one, or use the commands for single nodes: docs/restore.md"
+      [[ -n $(fact "$i" facts) ]] || remedy="Each node needs a login without a password prompt, root or sudo without one, and $script.
+If a node is lost, make sure that it is switched off, and add: --gone NODE"
       if is "$i" busy; then
         busy="$busy $i"
       elif ! is "$i" complete && [[ -z $errors ]]; then
         errors=$'\n'"${nodes[i]} has not run the command. Its answer: $(output_of "$i" | tail -n 3)"
       fi
     done
-    finish "Each node needs a login without a password prompt, and root or sudo without one.
-If a node is lost, make sure that it is switched off, and add: --gone NODE"
+    finish "$remedy"
     [[ -n $busy ]] || return 0
     ((SECONDS - since < BUSY_LIMIT)) || fail "a restore command still runs on $(names "$busy")." "End it there."
-    say "Waiting for an earlier restore command that still runs on $(names "$busy") ..."
+    say "Waiting for another check or restore command that still runs on $(names "$busy") ..."
     sleep 3
   done
 }
@@ -423,7 +428,7 @@ decide() {
     fail "this restore has run already, at $restored, and etcd may have newer data.$(how_to_repeat)" "Nothing was changed."
   elif [[ -n $quorate ]]; then
     fail "etcd has a quorum, so the script proposes no restore." \
-      "If the data is wrong or lost, choose a backup from the table, and add: --backup NAME" \
+      "If the data is wrong or lost, choose a backup, and add: --backup NAME" \
       "Deleted objects come back without a restore: docs/deleted-objects.md"
   fi
   plan_least_loss
@@ -533,16 +538,16 @@ report() {
 }
 
 end() {
-  ((${#pids[@]} == 0)) || { kill "${pids[@]}" 2>/dev/null && say "" "Interrupted. Run the same command again to finish the job." >&2; }
+  ((${#pids[@]} == 0)) || kill "${pids[@]}" 2>/dev/null
   rm -rf "$work"
 }
 
 main() {
-  pids=() shown=() began=() commands=() facts=() survey_options=() errors='' source='' first='' start=$SECONDS
+  pids=() shown=() began=() commands=() facts=() survey_options=() errors='' begun='' source='' first='' start=$SECONDS
   read_options "$@"
   work=$(mktemp -d) || exit
   trap end EXIT
-  trap 'exit 130' INT TERM HUP
+  trap 'say "" "Interrupted.${begun:+ Run the same command again to finish the job.}" >&2; exit 130' INT TERM HUP
   [[ -n $named ]] || survey_options=(--revision)
   say "Checking $(names "$all") ..."
   survey "${survey_options[@]}"
@@ -562,7 +567,7 @@ main() {
   fi
   say "" "$plan"
   if $ask; then confirm; fi
-  start=$SECONDS
+  start=$SECONDS begun=true
   [[ $action != start ]] || start_members
   [[ $action == nothing ]] || replace_data
   report

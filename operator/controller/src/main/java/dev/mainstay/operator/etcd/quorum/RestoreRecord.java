@@ -123,7 +123,8 @@ public final class RestoreRecord {
     return restore == null || awaited(restore).isEmpty()
         ? ""
         : ("After the restore, let %s rejoin: run \"/var/lib/mainstay/etcd/restore rejoin %s\" as root on each,"
-                + " or run restore-cluster.sh again. If a node is gone for good, delete its Node.")
+                + " or run restore-cluster.sh again. If a node is gone for good, delete its Node."
+                + " Before you switch one on, read docs/restore.md#a-node-that-was-off.")
             .formatted(
                 Excerpt.start(String.join(", ", awaited(restore)), LONGEST_NAMES), restore.node());
   }
