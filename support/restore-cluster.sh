@@ -349,6 +349,11 @@ plan_with_quorum() {
     if [[ $(fact "$i" unfinished) == rejoin ]] || ! has "$(fact "$first" voters)" "$(fact "$i" peer)"; then
       others="$others $i"
     elif is "$i" stopped; then
+      # Its name is in the old cluster's list, but its data would start another cluster.
+      if [[ -n $(fact "$i" unfinished) ]] || { is_restored "$i" && ! is_restored "$first"; }; then
+        fail "a restore has run on ${nodes[i]}, but the old cluster has a quorum on ${nodes[first]}." \
+          "To keep the old cluster, run \"$script undo\" on ${nodes[i]}. To give it up, run \"$script stop\" on its nodes."
+      fi
       stopped="$stopped $i"
     fi
   done
@@ -427,7 +432,7 @@ decide() {
   elif [[ -n $named$rebuild ]]; then
     fail "this restore has run already, at $restored, and etcd may have newer data.$(how_to_repeat)" "Nothing was changed."
   elif [[ -n $quorate ]]; then
-    fail "etcd has a quorum, so the script proposes no restore." \
+    fail "etcd has a quorum, so the script proposes no restore.${others:+ But the cluster of ${nodes[quorate]} lacks $(names "$others"), so it may be a new, empty one.}" \
       "If the data is wrong or lost, choose a backup, and add: --backup NAME" \
       "Deleted objects come back without a restore: docs/deleted-objects.md"
   fi

@@ -7,7 +7,7 @@ set -euo pipefail
 
 if [[ -z $2 ]]; then
   cd "$ROOT"
-  MAINSTAY_E2E=required exec bash "$LAB/run.sh" ./mvnw -B -ntp -pl operator/controller -am test -Dgroups=whole
+  MAINSTAY_E2E=required exec bash "$LAB/run.sh" ./mvnw -B -ntp -pl operator/backup,operator/controller -am test -Dgroups=whole
 fi
 
 # Twice the time that a part may take on two cores, so that a busy machine does not reach it.

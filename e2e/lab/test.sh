@@ -36,7 +36,7 @@ get_kubectl() {
   if bash "$LAB/download.sh" kubectl "$version" "$bin/download"; then
     mv "$bin/download/kubectl" "$bin" && rmdir "$bin/download"
   else
-    say "without kubectl, the tests of the manifests' forms are skipped; make test runs them"
+    say "without kubectl, some tests of the restore script are skipped; make test runs them"
   fi
 }
 

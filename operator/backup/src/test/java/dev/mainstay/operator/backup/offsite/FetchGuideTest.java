@@ -2,9 +2,9 @@ package dev.mainstay.operator.backup.offsite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

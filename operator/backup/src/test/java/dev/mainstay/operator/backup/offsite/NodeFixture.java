@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.Digests;
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.offsite.ObjectName.Kind;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.SendResult;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

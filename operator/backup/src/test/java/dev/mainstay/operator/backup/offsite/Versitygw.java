@@ -3,9 +3,9 @@ package dev.mainstay.operator.backup.offsite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.testing.FreePorts;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

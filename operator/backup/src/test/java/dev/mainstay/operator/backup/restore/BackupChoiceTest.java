@@ -3,7 +3,7 @@ package dev.mainstay.operator.backup.restore;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.backup.LabPrograms;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command for the whole cluster, on mock nodes. ClusterRestoreE2E has real ones. */
+@Tag("daemons")
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterRestoreTest {
@@ -139,7 +140,7 @@ class ClusterRestoreTest {
     assertThat(nodes.get(1).current()).isEqualTo("last write");
   }
 
-  @Tag("daemons")
+  @Tag("whole")
   @ParameterizedTest(name = "{0}: {2} on node {1}")
   @CsvSource({
     "0 0 0,    1, stop after 2,    newest",
@@ -184,6 +185,21 @@ class ClusterRestoreTest {
 
     // Then
     assertAllHave("later write");
+  }
+
+  @Test
+  void restoredNodeDoesNotStartBesideTheOldCluster() throws Exception {
+    // Given
+    give("60- 60 60-");
+    nodes.get(1).run("now --yes " + NEWEST).succeeded();
+    nodes.get(1).run("stop").succeeded();
+    for (int i : List.of(0, 2)) {
+      Files.delete(nodes.get(i).node().root().resolve("off"));
+    }
+
+    // When, then
+    assertThat(run("--yes " + ALL, "").refused()).contains("the old cluster has a quorum");
+    assertThat(nodes.get(1).runs()).isFalse();
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.mainstay.operator.backup.restore;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.mainstay.operator.backup.LabPrograms;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;

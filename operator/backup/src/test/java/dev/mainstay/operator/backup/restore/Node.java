@@ -2,9 +2,9 @@ package dev.mainstay.operator.backup.restore;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.Scripts;
 import dev.mainstay.operator.protocol.restore.RestoreScript;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

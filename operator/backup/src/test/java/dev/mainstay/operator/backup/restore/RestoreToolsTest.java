@@ -2,8 +2,8 @@ package dev.mainstay.operator.backup.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.Scripts;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.mainstay.operator.backup.take;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.mainstay.operator.backup.take;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.Scripts;
 import dev.mainstay.operator.backup.folder.DiskSpace;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.TakeResult;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.mainstay.operator.backup.LabPrograms;
 import dev.mainstay.operator.backup.etcd.Etcdctl;
 import dev.mainstay.operator.backup.etcd.KeyText;
 import dev.mainstay.operator.backup.etcd.Programs;
@@ -12,6 +11,7 @@ import dev.mainstay.operator.backup.folder.SafeText;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.testing.FreePorts;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,9 @@ package dev.mainstay.operator.etcd.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.mainstay.operator.etcd.backup.BackupSamples;
 import dev.mainstay.operator.protocol.restore.RestoreScript;
+import dev.mainstay.operator.testing.LabPrograms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -11,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -24,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Pastes the whole file of cp-1 into bash. The node is a folder with the real script and stand-ins
- * for etcd's tools, and the members have loopback addresses.
+ * Pastes the whole file of cp-1 into bash. The node is a folder with the real script and kubectl,
+ * and stand-ins for etcd's tools, and the members have loopback addresses.
  */
 @EnabledOnOs(OS.LINUX)
 class KubeadmRecoveryTest {
@@ -41,10 +44,20 @@ class KubeadmRecoveryTest {
       member() { printf 'ID : %s\\nName : cp-%s\\nPeerURL : %s\\nIsLearner : false\\n' $1 $1 "$2"; }
       case "$*" in
         *--help) echo --bump-revision ;;
-        'snapshot restore'*) mkdir -p "$6/member" && touch "$6/member/new" && exit "$(cat exit-code)" ;;
+        'snapshot restore'*) mkdir -p "$6/member/snap" && touch "$6"/member/{new,snap/db} && exit "$(cat exit-code)" ;;
         *'member add'*) url=${!#}; member 3 "${url#*=}" >added ;;
-        *'-w fields') member 1 https://127.0.36.1:23801; [ ! -e added ] || cat added ;;
+        *'-w fields') echo '"ClusterID" : 7'; member 1 https://127.0.36.1:23801; [ ! -e added ] || cat added ;;
       esac
+      """;
+
+  /** The kubelet starts both pods. No real process can have their ID. */
+  private static final String SYSTEMCTL =
+      """
+      #!/bin/bash
+      [ "$1" = start ] || exit 0
+      mkdir -p proc/99999999/fd
+      { echo pods; grep -h -e ' - --' manifests/* mainstay-stopped/*.yaml; } | sed 's/^ *- //' | tr '\\n' '\\0' >proc/99999999/cmdline
+      for db in $(find "$PWD" -path '*/member/snap/db'); do ln -s "$db" proc/99999999/fd/$((++fd)); done
       """;
 
   /** Stands for the status page and the API server. */
@@ -63,19 +76,31 @@ class KubeadmRecoveryTest {
       machine.host = "127.0.36." + machine.id;
       machine.peerPort = PEER_PORT;
     }
-    for (String tool : List.of("systemctl", "sync", "sleep")) {
+    for (String tool : List.of("sync", "sleep")) {
       write("bin/" + tool, "#!/bin/sh\n");
     }
     for (String file : List.of("ca.crt", "healthcheck-client.crt", "healthcheck-client.key")) {
       write("pki/etcd/" + file, "");
     }
     write("bin/curl", CURL);
+    write("bin/systemctl", SYSTEMCTL);
+    Files.createSymbolicLink(node.resolve("bin/kubectl"), LabPrograms.path("kubectl"));
     write("lib/mainstay/etcd/bin/etcdctl", ETCDCTL);
     write(SCRIPT, RestoreScript.text());
     write("exit-code", "0");
     write(
         "manifests/kube-apiserver.yaml",
-        "    - --advertise-address=127.0.36.1\n    - --secure-port=16443\n");
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: kube-apiserver}
+        spec:
+          containers:
+          - name: kube-apiserver
+            args:
+            - --advertise-address=127.0.36.1
+            - --secure-port=16443
+        """);
     write("disk/member/snap/db", "old");
     manifest(1, "/var/lib/etcd", "/var/lib/etcd", "disk");
   }
@@ -205,6 +230,19 @@ class KubeadmRecoveryTest {
     assertThat(Files.exists(node.resolve("disk/member/new"))).as(said).isEqualTo(fits);
   }
 
+  @Test
+  void scriptFindsTheNewestBackupInTheOperatorsText() throws Exception {
+    // Given
+    replica.backups = BackupSamples.status("cp-2", Instant.parse("2020-01-01T00:00:00Z"));
+    write("recovery.txt", file().replace("etcd-2020-01-01T00:00:00Z", "etcd-20200101T000000Z"));
+
+    // When
+    String said = run("RECOVERY_FILE=recovery.txt bash " + SCRIPT + " plan");
+
+    // Then
+    assertThat(said).containsPattern("There is a newer backup: etcd-\\S+ on cp-2");
+  }
+
   /** The member is that of the manifest. Loopback has only one IPv6 address. */
   private void moveToIpv6(int member) throws IOException {
     replica.machine(member).host = "::1";
@@ -223,16 +261,23 @@ class KubeadmRecoveryTest {
   }
 
   private String paste() throws Exception {
-    String text =
-        replica
-            .watch()
-            .fileText()
-            .replace("/etc/kubernetes", node.toString())
-            .replace("/var/lib/mainstay", node + "/lib/mainstay")
-            .replace("-user root", "-user $(id -u)");
+    return run(file());
+  }
+
+  private String file() {
+    return replica
+        .watch()
+        .fileText()
+        .replace("/etc/kubernetes", node.toString())
+        .replace("/var/lib/mainstay", node + "/lib/mainstay")
+        .replace("-user root", "-user $(id -u)");
+  }
+
+  private String run(String text) throws Exception {
     var shell = new ProcessBuilder("bash", "-c", text).directory(node.toFile());
     shell.environment().merge("PATH", node + "/bin", (old, first) -> first + ":" + old);
     shell.environment().put("KUBERNETES_DIR", node.toString());
+    shell.environment().put("PROC_DIR", node + "/proc");
     shell.environment().put("RECOVERY_FILE", node + "/none");
     Process run = shell.redirectErrorStream(true).start();
     try {
@@ -247,6 +292,9 @@ class KubeadmRecoveryTest {
     write(
         "manifests/etcd.yaml",
         """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: etcd}
         spec:
           containers:
           - command:
@@ -257,6 +305,7 @@ class KubeadmRecoveryTest {
             - --initial-cluster=cp-%1$s=https://127.0.36.%1$s:%5$s
             - --name=cp-%1$s
             image: etcd:3.6.6-0
+            name: etcd
             volumeMounts:
             - mountPath: %3$s
               name: etcd-data

@@ -1,4 +1,4 @@
-package dev.mainstay.operator.backup;
+package dev.mainstay.operator.testing;
 
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
