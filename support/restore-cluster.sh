@@ -8,7 +8,8 @@ export LC_ALL=C
 readonly FACTS_FORMAT=1
 # In seconds. The limit of a command is above the sum of the node's own.
 readonly ANSWER_LIMIT=120 QUORUM_LIMIT=120 BUSY_LIMIT=3600 COMMAND_LIMIT=3600
-readonly ETCD_WORKS='etcd works here.'
+# After these lines of "now" and of "rejoin", the next node can join.
+readonly RESTORED='etcd works here.' PROMOTED='Waiting for etcd ...'
 
 usage() {
   cat <<TEXT
@@ -142,9 +143,9 @@ finish() {
   [[ -z $errors ]] || fail "a step has failed.$errors" "" "${1:-Remove the cause, and run the same command again. It finishes the job.}"
 }
 
-# The next node need not wait for this one's API server.
-await_etcd() {
-  while poll && [[ -z $errors && -n ${pids[$1]} && $(<"$work/$1") != *"$ETCD_WORKS"* ]]; do sleep 0.1; done
+# await_line INDEX TEXT, so that the next node need not wait for this one's API server.
+await_line() {
+  while poll && [[ -z $errors && -n ${pids[$1]} && $(<"$work/$1") != *"$2"* ]]; do sleep 0.1; done
   [[ -z $errors ]] || finish
 }
 
@@ -460,12 +461,13 @@ check_restore() {
 }
 
 confirm() {
-  local answer asked="$action $first $others $source $restored"
+  local answer since=$SECONDS asked="$action $first $others $source $restored"
   printf "To continue, type the cluster's name (%s): " "$(fact 0 name)"
   read -r answer
   [[ -t 0 ]] || say ""
   [[ ${answer%$'\r'} == "$(fact 0 name)" ]] || fail "that is not the cluster's name. Nothing was changed." "Run this command again."
-  # The question may have been open for long.
+  # The cluster may have changed while the question was open.
+  ((SECONDS - since >= 5)) || return 0
   survey "${survey_options[@]}"
   decide
   [[ $asked == "$action $first $others $source $restored" ]] ||
@@ -509,11 +511,11 @@ replace_data() {
   finish
   if [[ $action != rejoin ]]; then
     launch "$first" "${restore[@]}"
-    await_etcd "$first"
+    await_line "$first" "$RESTORED"
   fi
   for i in $(rejoin_order); do
     launch "$i" rejoin "$host"
-    await_etcd "$i"
+    await_line "$i" "$PROMOTED"
   done
   finish
   survey

@@ -188,7 +188,7 @@ start_etcd() {
 
 start_api_server() {
   unpark kube-apiserver
-  # restore-cluster.sh lets the next node rejoin when it sees this line.
+  # restore-cluster.sh lets the first node rejoin when "now" prints this line.
   say "etcd works here. Starting the API server ..."
   await_process kube-apiserver "$api_argument"
   wait_for "$START_LIMIT" "the API server" "$(log_remedy kube-apiserver)" api_ready

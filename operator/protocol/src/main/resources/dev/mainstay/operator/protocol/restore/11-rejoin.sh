@@ -57,6 +57,7 @@ command_rejoin() {
   start_etcd
   wait_for "$COPY_LIMIT" "$member to catch up and become a voter" "$(log_remedy etcd)" promote_learner
   # The API server asks only its own member, and a learner would refuse it.
+  # restore-cluster.sh lets the next node rejoin when it sees the line of this wait.
   wait_for "$START_LIMIT" etcd "$(log_remedy etcd)" etcd_reads
   start_api_server
   say "" "$member is a voter again, and its API server works."
