@@ -87,12 +87,12 @@ list_objects() {
   fail "the listing of $ENDPOINT is incomplete. Check that it is an S3 store."
 }
 
-# unpack NAME decrypts an object into the folder $work/NAME.
+# unpack NAME decrypts an object into the folder $work/NAME. gzip passes on an archive that is not compressed.
 unpack() {
   local path
   path=$(url_encode "$folder$1.tar.age")
   get "/${path//%2F//}"
-  mkdir -p "$work/$1" && age -d -i "$KEY_FILE" "$work/answer" | tar -xC "$work/$1"
+  mkdir -p "$work/$1" && age -d -i "$KEY_FILE" "$work/answer" | gzip -dcf | tar -xC "$work/$1"
 }
 
 # --- Choosing ---
@@ -214,7 +214,7 @@ fetch() {
 for variable in ENDPOINT BUCKET ACCESS_KEY SECRET_KEY; do
   [[ -n ${!variable:-} ]] || fail "$variable is not set. Export it with the value from the off-site Secret."
 done
-for program in curl age tar awk; do
+for program in curl age gzip tar awk; do
   command -v "$program" >/dev/null || fail "$program is missing. Install it."
 done
 folder=$(tr -s / <<<"/${PREFIX:-}/${TOPOLOGY:-main}/" | cut -c 2-)

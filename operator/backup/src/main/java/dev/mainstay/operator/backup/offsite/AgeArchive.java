@@ -17,15 +17,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.DigestInputStream;
+import java.security.DigestOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
-/** Streams files through tar and age. No unencrypted byte is written to a disk. */
+/** Streams files through tar, gzip and age. No unencrypted byte is written to a disk. */
 final class AgeArchive {
   /** A file of this name may be in any folder, and goes to the top of the archive. */
   static final String NOT_INCLUDED = "not-included.txt";
@@ -74,6 +77,7 @@ final class AgeArchive {
   private static String encrypt(
       Path folder, List<String> files, Recipients recipients, KeyPair identity, Path target)
       throws IOException, GeneralSecurityException {
+    var digest = Digests.sha256();
     var writers = new ArrayList<>(recipients.writers());
     writers.add(
         X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(
@@ -81,8 +85,18 @@ final class AgeArchive {
     try (var file = Files.newOutputStream(target);
         var age =
             new StandardEncryptingChannelFactory()
-                .newEncryptingChannel(Channels.newChannel(file), writers)) {
-      return tar(folder, files, Channels.newOutputStream(age));
+                .newEncryptingChannel(Channels.newChannel(file), writers);
+        var gzip = new FastGzip(Channels.newOutputStream(age))) {
+      tar(folder, files, new DigestOutputStream(gzip, digest));
+    }
+    return Digests.hex(digest);
+  }
+
+  /** The default level takes three times as long, and saves another sixth. */
+  private static final class FastGzip extends GZIPOutputStream {
+    FastGzip(OutputStream out) throws IOException {
+      super(out, 1 << 16);
+      def.setLevel(Deflater.BEST_SPEED);
     }
   }
 
@@ -93,12 +107,13 @@ final class AgeArchive {
             new String(identity.getPrivate().getEncoded(), UTF_8));
     try (var channel = Files.newByteChannel(file);
         var age =
-            new StandardDecryptingChannelFactory().newDecryptingChannel(channel, List.of(reader))) {
-      return Digests.sha256(Channels.newInputStream(age));
+            new StandardDecryptingChannelFactory().newDecryptingChannel(channel, List.of(reader));
+        var gzip = new GZIPInputStream(Channels.newInputStream(age), 1 << 16)) {
+      return Digests.sha256(gzip);
     }
   }
 
-  private static String tar(Path folder, List<String> files, OutputStream out) throws IOException {
+  private static void tar(Path folder, List<String> files, OutputStream out) throws IOException {
     var command = new ArrayList<>(TAR);
     command.add("--");
     command.addAll(files);
@@ -108,12 +123,10 @@ final class AgeArchive {
     try (var archive = tar.getInputStream()) {
       var errors = new FutureTask<>(() -> beginning(tar.getErrorStream()));
       Thread.ofPlatform().daemon().start(errors);
-      var digest = Digests.sha256();
-      new DigestInputStream(archive, digest).transferTo(out);
+      archive.transferTo(out);
       if (tar.waitFor() != 0) {
         throw new IOException("tar exited with status " + tar.exitValue() + ": " + errors.get());
       }
-      return Digests.hex(digest);
     } catch (ExecutionException e) {
       throw new IOException("tar has failed", e);
     } catch (InterruptedException e) {

@@ -76,6 +76,11 @@ record ObjectName(Kind kind, Instant time, String node, String cluster, String d
         + SUFFIX;
   }
 
+  /** The beginning of the CA's fingerprint; empty if it is not known. */
+  String ca() {
+    return cluster.replaceFirst("[^.]*\\.?", "");
+  }
+
   boolean isBackup() {
     return kind == Kind.BACKUP;
   }

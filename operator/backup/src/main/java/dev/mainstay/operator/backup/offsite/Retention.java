@@ -3,15 +3,19 @@ package dev.mainstay.operator.backup.offsite;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toCollection;
 import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
@@ -20,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Decides which objects in the bucket are no longer needed. Several clusters may write to one
- * folder, and a backup of one never stands in for that of another.
+ * folder. Each prunes only its own objects, and those of the clusters from before its restores.
  */
 final class Retention {
   private static final Duration KEEP_ALL = Duration.ofDays(1);
@@ -57,17 +61,32 @@ final class Retention {
    *
    * @param stored the complete content of the topology's folder, with the times of the uploads by
    *     the store's clock
+   * @param cluster of the sender
    * @param inUse the backup that was just sent, with its tools and keys
    */
   static List<ObjectName> expired(
-      Map<ObjectName, Instant> stored, Set<ObjectName> inUse, Instant now) {
-    var sorted = stored.keySet().stream().sorted(ObjectName.OLDEST_FIRST).toList();
-    var backups =
+      Map<ObjectName, Instant> stored, String cluster, Set<ObjectName> inUse, Instant now) {
+    var clusters =
         stored.entrySet().stream()
             .filter(object -> object.getKey().isBackup())
             .map(object -> new Backup(object.getKey(), object.getValue()))
-            .toList();
+            .collect(groupingBy(backup -> backup.name().cluster()));
+    var own = clusters.getOrDefault(cluster, List.of());
     var kept = new HashSet<>(inUse);
+    var backups = new ArrayList<>(own);
+    for (var other : clusters.values()) {
+      if (!other.equals(own) && mayBeOneCluster(own, other)) {
+        // This backup stays, because it is the proof that the two have run side by side.
+        lastBeforeTheEndOf(other, own)
+            .ifPresentOrElse(proof -> kept.add(proof.name()), () -> backups.addAll(other));
+      }
+    }
+    var pruned = backups.stream().map(backup -> backup.name().cluster()).collect(toSet());
+    var sorted =
+        stored.keySet().stream()
+            .filter(name -> pruned.contains(name.cluster()))
+            .sorted(ObjectName.OLDEST_FIRST)
+            .toList();
     kept.addAll(keptBackups(backups, now));
     sorted.stream()
         .filter(name -> !name.isBackup())
@@ -78,6 +97,26 @@ final class Retention {
                 kept.addAll(
                     keptVersions(versions, backupTimes(kept, versions.getFirst().cluster()))));
     return sorted.stream().filter(name -> !kept.contains(name)).toList();
+  }
+
+  /** A restore changes etcd's id, but not the CA. Where that is unknown, a node's name must do. */
+  private static boolean mayBeOneCluster(List<Backup> own, List<Backup> other) {
+    var nodes = other.stream().map(backup -> backup.name().node()).collect(toSet());
+    var ca = other.getFirst().name().ca();
+    return own.stream()
+        .map(Backup::name)
+        .anyMatch(
+            name ->
+                (ca.isEmpty() || name.ca().isEmpty())
+                    ? nodes.contains(name.node())
+                    : ca.equals(name.ca()));
+  }
+
+  private static Optional<Backup> lastBeforeTheEndOf(List<Backup> other, List<Backup> own) {
+    var end = Collections.max(other.stream().map(Backup::time).toList());
+    return own.stream()
+        .filter(backup -> backup.uploaded().isBefore(end))
+        .max(Comparator.comparing(Backup::uploaded));
   }
 
   private static List<ObjectName> keptBackups(List<Backup> all, Instant now) {

@@ -19,9 +19,10 @@ import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
 final class StoreErrors {
   private StoreErrors() {}
 
-  static String explain(Throwable e) {
+  /** {@code action}: what the request does with objects, such as "put". */
+  static String explain(Throwable e, String action) {
     if (e instanceof AwsServiceException refusal) {
-      return explainRefusal(refusal);
+      return explainRefusal(refusal, action);
     }
     if (isTimeout(e)) {
       return "the request has timed out. Check the store, and the network between the"
@@ -60,30 +61,61 @@ final class StoreErrors {
     return has(e, SocketTimeoutException.class) || has(e, ApiCallAttemptTimeoutException.class);
   }
 
-  private static String explainRefusal(AwsServiceException e) {
+  /**
+   * Whether a listing was refused because the Secret is wrong, and not for a missing permission.
+   */
+  static boolean blamesTheSettings(Throwable e) {
+    return e instanceof AwsServiceException refusal
+        && (refusal.statusCode() < 429 || refusal.statusCode() == 501)
+        && !(refusal.statusCode() == 403 && code(refusal).matches("AccessDenied|"));
+  }
+
+  /** Only a word: the code, too, could repeat a key. */
+  private static String code(AwsServiceException e) {
     var given = e.awsErrorDetails() == null ? null : e.awsErrorDetails().errorCode();
-    var code = given != null && given.matches("([A-Z][a-z]+){1,8}") ? given : "";
-    var answer = ("the store answers " + e.statusCode() + " " + code).strip() + ". ";
-    if (code.equals("RequestTimeTooSkewed")) {
-      return answer + "Correct the clock of the node or of the store.";
-    }
-    return answer
-        + switch (e.statusCode()) {
-          case 401, 403 ->
-              "Check accessKey and secretKey in the Secret, and their permissions to list, put,"
-                  + " get and delete objects.";
-          case 404 ->
-              code.isEmpty() || code.equals("NoSuchBucket")
-                  ? "The bucket does not exist. Create it, or correct the key bucket of the Secret."
-                  : "The store has lost the upload. Check its health and its lifecycle rules.";
-          case 301, 302, 303, 307, 308 ->
-              "Mainstay follows no redirect. Put the bucket's own endpoint and region into the"
+    return given != null && given.matches("X?([A-Z][a-z]+){1,8}") ? given : "";
+  }
+
+  private static String explainRefusal(AwsServiceException e, String action) {
+    var code = code(e);
+    return ("the store answers " + e.statusCode() + " " + code).strip()
+        + ". "
+        + switch (code) {
+          case "RequestTimeTooSkewed" -> "Correct the clock of the node or of the store.";
+          case "InvalidAccessKeyId", "XAdminUserNotFound" ->
+              "It does not know the access key. Put the current accessKey and secretKey into the"
                   + " Secret.";
-          case 429, 500, 502, 503, 504 ->
-              "It is overloaded or unavailable. Check its health. The next backup tries again.";
-          case 507 -> "It is full. Free some space there.";
-          default -> "Check endpoint, bucket and region in the Secret, and the store's log.";
+          case "SignatureDoesNotMatch" ->
+              "Check accessKey and secretKey in the Secret, and that no proxy changes the requests.";
+          case "AuthorizationHeaderMalformed", "IllegalLocationConstraintException" ->
+              "Put the bucket's own region into the key region of the Secret.";
+          case "NoSuchBucket" ->
+              "The bucket does not exist. Create it, or correct the key bucket of the Secret.";
+          case "QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded" ->
+              "The bucket is full. Raise its quota, or free some space there.";
+          default -> remedy(e.statusCode(), action);
         };
+  }
+
+  /** A store that refuses a large upload at once leaves no code, because the JDK drops the body. */
+  private static String remedy(int status, String action) {
+    return switch (status) {
+      case 401, 403 ->
+          "Check accessKey and secretKey in the Secret, and their permissions: they need to %s objects.%s"
+              .formatted(action, action.equals("put") ? " Also check the bucket's quota." : "");
+      case 404, 405, 501 ->
+          action.equals("list")
+              ? "The endpoint does not lead to this bucket. Give the store's S3 address without"
+                  + " the bucket's name, such as https://s3.example.com."
+              : "The store has lost the upload. Check its health and its lifecycle rules.";
+      case 301, 302, 303, 307, 308 ->
+          "Mainstay follows no redirect. Put the bucket's own endpoint and region into the"
+              + " Secret.";
+      case 429, 500, 502, 503, 504 ->
+          "It is overloaded or unavailable. Check its health. The next backup tries again.";
+      case 507 -> "It is full. Free some space there.";
+      default -> "Check endpoint, bucket and region in the Secret, and the store's log.";
+    };
   }
 
   /** The JDK has no class for a missing route, nor for a kernel without IPv6. */

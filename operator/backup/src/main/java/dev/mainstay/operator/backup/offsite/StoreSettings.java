@@ -2,6 +2,7 @@ package dev.mainstay.operator.backup.offsite;
 
 import static dev.mainstay.operator.protocol.backup.BackupFailure.Cause.OFFSITE_FAILED;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.mainstay.operator.backup.BackupException;
 import java.io.ByteArrayInputStream;
@@ -17,6 +18,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -39,8 +41,16 @@ record StoreSettings(
     String secretKey,
     @Nullable URI proxy,
     @Nullable SSLSocketFactory tls) {
+  private static final Map<String, String> SPELLINGS =
+      Map.of(
+          "endpoint", "endpoint(url)?",
+          "bucket", "bucket(name)?",
+          "accessKey", "accesskey(id)?",
+          "secretKey", "secret(access)?key",
+          "prefix", "prefix|folder|path|directory");
 
   static StoreSettings read(Path store) throws BackupException {
+    requireKnownSpelling(store);
     var endpoint = endpoint(required(store, "endpoint"));
     var bucket = required(store, "bucket");
     if (!bucket.matches("[A-Za-z0-9][\\w.-]{0,254}")) {
@@ -74,6 +84,21 @@ record StoreSettings(
         + " at "
         + endpoint
         + (proxy == null ? "" : " through the proxy " + proxy);
+  }
+
+  /** Other keys are allowed, but a setting under a similar name must not be ignored. */
+  private static void requireKnownSpelling(Path store) throws BackupException {
+    for (var given : requireNonNullElse(store.toFile().list(), new String[0])) {
+      for (var key : SPELLINGS.entrySet()) {
+        if (given.replaceAll("[-_.]", "").matches("(?i)(aws|s3|etcds3)?(" + key.getValue() + ")")
+            && Files.notExists(store.resolve(key.getKey()))) {
+          throw new BackupException(
+              OFFSITE_FAILED,
+              "The off-site Secret has the key %s, which Mainstay does not read. Name it %s."
+                  .formatted(given, key.getKey()));
+        }
+      }
+    }
   }
 
   private static URI endpoint(String text) throws BackupException {
@@ -116,9 +141,12 @@ record StoreSettings(
     List<String> folders = Arrays.stream(text.split("/")).filter(part -> !part.isEmpty()).toList();
     if (folders.contains(".")
         || folders.contains("..")
+        || text.contains("://")
         || text.length() > 400
         || text.chars().anyMatch(Character::isISOControl)) {
-      throw invalid("prefix", "Give a short path such as clusters/berlin, without . or .. in it.");
+      throw invalid(
+          "prefix",
+          "Give a short path such as clusters/berlin, without . or .. in it, and no URL.");
     }
     return folders.isEmpty() ? "" : String.join("/", folders) + "/";
   }
@@ -166,7 +194,13 @@ record StoreSettings(
 
   private static String optional(Path store, String key) throws BackupException {
     try {
-      return new String(Files.readAllBytes(store.resolve(key)), UTF_8).strip();
+      // Editors on Windows begin a file with a byte order mark.
+      var text = new String(Files.readAllBytes(store.resolve(key)), UTF_8);
+      var value = text.replace("\uFEFF", "").strip();
+      if (value.matches("\".*\"|'.*'")) {
+        throw invalid(key, "Remove the quotation marks: kubectl's --from-env-file keeps them.");
+      }
+      return value;
     } catch (NoSuchFileException e) {
       return "";
     } catch (IOException e) {

@@ -62,7 +62,7 @@ final class Transfer {
       if (listingFailure == null) {
         abortAbandonedUploads();
       }
-      String backup = null;
+      ObjectName backup = null;
       for (var file : files) {
         var unchanged = unchangedVersion(file);
         if (unchanged.isEmpty()) {
@@ -70,27 +70,30 @@ final class Transfer {
         }
         inUse.add(unchanged.orElse(file));
         if (file.isBackup()) {
-          backup = file.stem();
+          backup = file;
         }
       }
       long millis = since(start).toMillis();
       if (backup != null && listingFailure == null) {
-        prune();
+        prune(backup.cluster());
       }
-      return new SendResult(backup, millis, listingFailure);
+      return new SendResult(backup == null ? null : backup.stem(), millis, listingFailure);
     } catch (BackupException e) {
       return new SendResult(null, since(start).toMillis(), e.failure());
     }
   }
 
-  /** Returns why the listing has failed. The backup is still worth sending then. */
+  /**
+   * Returns why the listing has failed. The backup is still worth sending then. With wrong settings
+   * it is not: it could land in another place, and a refused upload does not say why.
+   */
   private @Nullable BackupFailure list() throws BackupException {
     try {
       stored.putAll(bucket.list());
       return null;
     } catch (SdkException e) {
-      var cause = "Cannot list " + store + ": " + StoreErrors.explain(e);
-      if (StoreErrors.isTimeout(e)) {
+      var cause = "Cannot list " + store + ": " + StoreErrors.explain(e, "list");
+      if (StoreErrors.isTimeout(e) || StoreErrors.blamesTheSettings(e)) {
         throw new BackupException(OFFSITE_FAILED, cause);
       }
       return new BackupFailure(
@@ -102,7 +105,12 @@ final class Transfer {
     try {
       bucket.abortUploadsBefore(clock.instant().minus(ABANDONED_AFTER));
     } catch (SdkException e) {
-      LOG.log(Level.INFO, "Unfinished uploads remain in " + store + ": " + StoreErrors.explain(e));
+      LOG.log(
+          Level.INFO,
+          "Unfinished uploads remain in "
+              + store
+              + ": "
+              + StoreErrors.explain(e, "list and abort the uploads of"));
     }
   }
 
@@ -122,7 +130,7 @@ final class Transfer {
     try {
       bucket.upload(name, file);
     } catch (SdkException e) {
-      throw failure("Cannot upload " + object + ": " + StoreErrors.explain(e));
+      throw failure("Cannot upload " + object + ": " + StoreErrors.explain(e, "put"));
     }
     Bucket.Download download;
     try {
@@ -130,7 +138,7 @@ final class Transfer {
     } catch (SdkException e) {
       // An earlier pod may have proven this backup, and nothing shows that the new copy is bad.
       var leftover = stored.containsKey(name) ? "" : discard(name);
-      throw failure("Cannot read back " + object + ": " + StoreErrors.explain(e) + leftover);
+      throw failure("Cannot read back " + object + ": " + StoreErrors.explain(e, "get") + leftover);
     }
     if (!sha256.equals(download.sha256())) {
       throw failure(
@@ -154,7 +162,7 @@ final class Transfer {
     }
   }
 
-  private void prune() {
+  private void prune(String cluster) {
     // A node whose clock is a month ahead must not delete all backups.
     var now = clock.instant();
     if (storeTime != null && storeTime.isBefore(now)) {
@@ -162,7 +170,7 @@ final class Transfer {
     }
     long start = System.nanoTime();
     SdkException refusal = null;
-    for (var name : Retention.expired(stored, inUse, now)) {
+    for (var name : Retention.expired(stored, cluster, inUse, now)) {
       if (since(start).compareTo(PRUNE_FOR) > 0) {
         break;
       }
@@ -173,7 +181,9 @@ final class Transfer {
       }
     }
     if (refusal != null) {
-      LOG.log(Level.INFO, "Old objects remain in " + store + ": " + StoreErrors.explain(refusal));
+      LOG.log(
+          Level.INFO,
+          "Old objects remain in " + store + ": " + StoreErrors.explain(refusal, "delete"));
     }
   }
 

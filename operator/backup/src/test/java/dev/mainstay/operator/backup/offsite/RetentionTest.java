@@ -7,13 +7,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionTest {
   private static final Instant NOW = Instant.parse("2026-12-27T09:15:00Z");
@@ -66,10 +70,53 @@ class RetentionTest {
     }
   }
 
+  /** The first cluster uploads for 20 days. The second begins on the given day, and ends on 80. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "another cluster,                  .0123abcd, .4567abcd, cp-1, 0,  false",
+    "a new cluster on the same nodes,  .0123abcd, .4567abcd, cp-1, 20, false",
+    "a rehearsal beside the cluster,   .0123abcd, .0123abcd, cp-1, 10, false",
+    "two external etcds,               '',        '',        cp-1, 0,  false",
+    "a later external etcd,            '',        '',        db-1, 20, false",
+    "a restore,                        .0123abcd, .0123abcd, cp-1, 20, true",
+    "a restore on new nodes,           .0123abcd, .0123abcd, cp-9, 20, true",
+    "a restore of an external etcd,    '',        '',        cp-1, 20, true"
+  })
+  void onlyItsOwnRestoreEndsAClustersHistory(
+      String name, String firstCa, String secondCa, String node, int begin, boolean expires) {
+    // Given
+    var first = "a".repeat(16) + firstCa;
+    var second = "b".repeat(16) + secondCa;
+    var stored = new HashMap<ObjectName, Instant>();
+
+    // When
+    for (int step = 0; step < 80 * 4; step++) {
+      var time = NOW.plus(Duration.ofHours(6L * step));
+      if (step < 20 * 4) {
+        send(stored, new ObjectName(Kind.BACKUP, time, "cp-1", first, ""));
+      }
+      if (step >= begin * 4) {
+        send(stored, new ObjectName(Kind.BACKUP, time, node, second, ""));
+      }
+    }
+
+    // Then it has all five of its last 24 hours, and one for each of the 19 days before
+    assertThat(stored.keySet())
+        .filteredOn(n -> n.cluster().equals(first))
+        .hasSize(expires ? 1 : 24);
+    assertThat(stored.keySet()).filteredOn(n -> n.cluster().equals(second)).hasSizeBetween(31, 36);
+  }
+
+  private static void send(Map<ObjectName, Instant> stored, ObjectName backup) {
+    stored.put(backup, backup.time());
+    Retention.expired(stored, backup.cluster(), Set.of(backup), backup.time())
+        .forEach(stored::remove);
+  }
+
   private static List<ObjectName> expired(
       Collection<ObjectName> stored, Set<ObjectName> inUse, Instant now) {
     var uploads = stored.stream().distinct().collect(Collectors.toMap(n -> n, ObjectName::time));
-    return Retention.expired(uploads, inUse, now);
+    return Retention.expired(uploads, "", inUse, now);
   }
 
   private static boolean mayBeDeleted(ObjectName name, List<ObjectName> kept, Instant now) {

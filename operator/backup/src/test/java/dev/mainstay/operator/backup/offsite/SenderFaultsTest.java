@@ -56,7 +56,13 @@ class SenderFaultsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"403, AccessDenied, their permissions", "503, SlowDown, overloaded"})
+  @CsvSource({
+    "403, AccessDenied, they need to put objects",
+    "403, '', the bucket's quota",
+    "403, QuotaExceeded, The bucket is full",
+    "404, '', has lost the upload",
+    "503, SlowDown, overloaded"
+  })
   void refusalIsNamed(int status, String code, String remedy) {
     // Given
     store.on(PUT_BACKUP, FakeStore.error(status, code));
@@ -66,6 +72,33 @@ class SenderFaultsTest {
     assertThat(store.requests)
         .filteredOn(request -> request.startsWith(PUT_BACKUP))
         .hasSizeLessThanOrEqualTo(StoreClient.ATTEMPTS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "403, InvalidAccessKeyId, current accessKey and secretKey",
+    "404, XAdminUserNotFound, current accessKey and secretKey",
+    "404, NoSuchKey, without the bucket's name",
+    "501, NotImplemented, without the bucket's name",
+    "400, AuthorizationHeaderMalformed, the key region",
+    "301, PermanentRedirect, own endpoint and region"
+  })
+  void nothingIsSentWhenTheListingShowsWrongSettings(int status, String code, String remedy) {
+    // Given
+    store.on(LIST, FakeStore.error(status, code));
+
+    // When, Then
+    assertFails(node.send(), remedy);
+    assertThat(store.requests).noneMatch(request -> request.startsWith("PUT"));
+  }
+
+  @Test
+  void missingPermissionToGetIsNamed() {
+    // Given
+    store.on(GET_BACKUP, FakeStore.error(403, "AccessDenied"));
+
+    // When, Then
+    assertFails(node.send(), "they need to get objects");
   }
 
   @Test

@@ -241,19 +241,31 @@ class SenderTest {
   @ParameterizedTest
   @CsvSource({
     "secretKey, wrong-secret-key, 403, Check accessKey and secretKey",
+    "accessKey, replaced, 40, current accessKey and secretKey",
     "bucket, missing, 404, The bucket does not exist",
-    "region, eu-west-9, 400, region"
+    "region, eu-west-9, 400, the key region"
   })
   void wrongSettingIsNamed(String key, String value, String status, String remedy)
       throws Exception {
     // Given
     node.secret(key, value);
-    node.sealNewBackup(now, 100);
+    node.sealNewBackup(now, 2 << 20);
 
     // When, Then
     assertThat(failure(node.send()))
         .contains(server.endpoint, "answers " + status, remedy)
         .doesNotContain("secret-key", NodeFixture.ACCESS_KEY);
+  }
+
+  @Test
+  void endpointWithTheBucketInItGetsNoCopy() throws Exception {
+    // Given
+    node.secret("endpoint", server.endpoint + "/backups");
+    node.sealNewBackup(now, 100);
+
+    // When, Then
+    assertThat(failure(node.send())).contains("without the bucket's name");
+    assertThat(NodeFixture.files(server.data)).isEmpty();
   }
 
   private void useTls(String address) throws Exception {

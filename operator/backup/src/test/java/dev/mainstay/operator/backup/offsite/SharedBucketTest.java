@@ -38,7 +38,7 @@ class SharedBucketTest {
       now = now.plus(Duration.ofMinutes(random.nextInt(15, 600)));
       switch (random.nextInt(100)) {
         case 0 -> now = now.plus(Duration.ofDays(random.nextInt(60)));
-        case 1, 2 -> ids[writer] = "%016x.0123abcd".formatted(random.nextLong());
+        case 1, 2 -> ids[writer] = "%016x.0123abc%d".formatted(random.nextLong(), writer);
         case 3, 4 -> clockErrors[writer] = Duration.ofDays(random.nextInt(1, 90));
         case 5 -> clockErrors[writer] = Duration.ofDays(-5000);
         case 6, 7, 8, 9, 10, 11, 12, 13 -> clockErrors[writer] = Duration.ZERO;
@@ -54,8 +54,10 @@ class SharedBucketTest {
         assertThat(day.values()).allMatch(bucket::containsKey);
       }
     }
-    clockErrors[0] = Duration.ZERO;
-    send(0, "cp-00");
+    for (int writer = 0; writer < 2; writer++) {
+      clockErrors[writer] = Duration.ZERO;
+      send(writer, "cp-" + writer + "0");
+    }
     assertThat(bucket.keySet()).filteredOn(ObjectName::isBackup).hasSizeLessThan(120);
   }
 
@@ -73,6 +75,6 @@ class SharedBucketTest {
       needed.put("newest with a true time of " + writer + " " + id, sent);
       daily.computeIfAbsent(now.truncatedTo(DAYS), _ -> new HashMap<>()).put(id, backup);
     }
-    Retention.expired(bucket, sent, time.isBefore(now) ? time : now).forEach(bucket::remove);
+    Retention.expired(bucket, id, sent, time.isBefore(now) ? time : now).forEach(bucket::remove);
   }
 }

@@ -15,7 +15,7 @@ class StoreErrorsTest {
     "Connection reset, the connection broke"
   })
   void missingFamilyIsToldFromABrokenConnection(String error, String words) {
-    assertThat(StoreErrors.explain(new UncheckedIOException(new SocketException(error))))
+    assertThat(StoreErrors.explain(new UncheckedIOException(new SocketException(error)), "put"))
         .contains(words);
   }
 }
