@@ -23,6 +23,7 @@ their backups, proposes the recovery that loses least, and asks once before it c
   --gone NODE      This node is switched off, and stays off until it can rejoin. Can be repeated.
   --again TIME     Repeat the restore of that time, and lose what was written since.
   --yes            Do not ask.
+  --ignore-missing-keys   Restore a backup although a node lacks one of its encryption keys.
   -e, --rsh SSH    The command to reach a node, as with rsync: -e 'ssh -i key -l admin'
   --script PATH    Where the nodes have "restore", if not in /var/lib/mainstay/etcd.
 
@@ -44,12 +45,13 @@ has() { [[ -n $2 && " $1 " == *" $2 "* ]]; }
 
 read_options() {
   local node all_named=()
-  named='' rebuild='' gone='' again='' ask=true script=/var/lib/mainstay/etcd/restore nodes=()
+  named='' rebuild='' gone='' again='' ignore='' ask=true script=/var/lib/mainstay/etcd/restore nodes=()
   rsh=(ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=5 -o ServerAliveCountMax=4)
   while (($# > 0)); do
     case $1 in
       -h | --help) usage && exit ;;
       --yes) ask=false ;;
+      --ignore-missing-keys) ignore=$1 ;;
       --*=*) set -- '' "${1%%=*}" "${1#*=}" "${@:2}" ;;
       --backup | --rebuild | --gone | --again | --script | --rsh | -e)
         [[ -n $2 && $2 != -* ]] || fail "$1 needs a value." "See: bash $0 --help"
@@ -449,13 +451,13 @@ prepare_restore() {
   local before
   before=$(fact "$first" restored-time)
   restore=("$action" --yes "--after=${before:-none}" "${unchecked[@]}")
-  [[ $action != now ]] || restore+=("$source")
+  [[ $action != now ]] || restore+=("$source" ${ignore:+"$ignore"})
 }
 
 # The named nodes still run. The others' ports must be closed already.
 check_restore() {
   local i running=()
-  for i in $(all_but "$first"); do running+=("--gone=$(fact "$i" peer)"); done
+  for i in $(all_but "$first"); do running+=("--gone=$(fact "$i" peer)" "--keys-of=$(fact "$i" member)=$(fact "$i" keys)"); done
   launch "$first" "${restore[@]}" --dry-run "${running[@]}"
   finish "This run has stopped nothing."
 }

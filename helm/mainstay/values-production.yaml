@@ -3,8 +3,6 @@
 # The operator may take backups of etcd.
 backup:
   enabled: true
-  # With kubeadm 1.34.0 and 1.34.1, whose etcd image cannot restore:
-  # image: registry.k8s.io/etcd:3.6.5-0
 
 # The operator may guard drains and move a slow leader. It repairs nothing else unless an EtcdTopology has the mode Repair.
 maintenance:

@@ -118,7 +118,11 @@ RUN [ -z "$NO_AOT" ] || exit 0; \
       /opt/java/bin/java -cp /app/mainstay-agent.jar dev.mainstay.operator.agent.runtime.AgentMain \
  || { echo "The training of the AOT caches failed. If an emulator is too slow for it, add NO_AOT=1 to the make command." \
         "Operator and agent then start more slowly." >&2; exit 1; }
-RUN /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.protocol.restore.RestoreScript /app/restore
+COPY backup /app/backup
+COPY train-backup.sh /tmp/
+RUN /opt/java/bin/java -cp /app/mainstay-operator.jar dev.mainstay.operator.protocol.restore.RestoreScript /app/backup/restore \
+ && find /app/backup -exec touch -d @1700000000 {} + \
+ && { [ -n "$NO_AOT" ] || sh /tmp/train-backup.sh; }
 
 FROM $BASE AS packages
 COPY ca-certificates.crt /tmp/ca-certificates.crt
@@ -152,8 +156,7 @@ COPY --from=runtime /opt/java /opt/java
 COPY --from=training /app/lib /app/lib
 COPY --from=training /app/*.jar /app/*.aot /app/agent.options /app/
 # With a lib/ of its own, which operator and agent do not load.
-COPY backup /app/backup
-COPY --from=training /app/restore /app/backup/
+COPY --from=training /app/backup /app/backup
 # As JDK_JAVA_OPTIONS, so that every option is its own whatever a manifest quotes, and one may be
 # replaced without a new image. The agent's container replaces all of them.
 ARG JVM_OPTIONS

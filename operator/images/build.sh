@@ -24,7 +24,7 @@ if [[ -z $jar || -z $agent || -z $backup || ! -d $target/lib ]]; then
 fi
 staged=$(mktemp -d)
 trap 'rm -rf "$staged"' EXIT
-cp "$here/Dockerfile" "$here/check-versions.sh" "$staged/"
+cp "$here/Dockerfile" "$here/check-versions.sh" "$here/train-backup.sh" "$staged/"
 cp -r "$here/dataplane" "$staged/dataplane"
 cp -r "$target/lib" "$staged/lib"
 cp "$jar" "$staged/mainstay-operator.jar"

@@ -43,6 +43,13 @@ rules:
   resources: [secrets]
   resourceNames: [mainstay-status-digests]
   verbs: [get, patch]
+{{- if and (.Values.backup).enabled (.Values.backup).secrets }}
+# Whether a restore has rolled back the Secret of an off-site store. The backup pods mount it anyway.
+- apiGroups: [""]
+  resources: [secrets]
+  resourceNames: {{ toJson .Values.backup.secrets }}
+  verbs: [get]
+{{- end }}
 # Why the API server refuses a pod (Pod Security, quota): only the Events of its DaemonSet tell.
 - apiGroups: [""]
   resources: [events]

@@ -110,6 +110,11 @@ spec:
                     maximum: 31.0
                     minimum: 1.0
                     type: integer
+                  maxDiskPercent:
+                    description: "Share of a disk, in percent, at which a node's backup history stops growing if the kubelet or etcd use that disk too. 10 if unset. The newest two backups, and requested and restored ones, are not deleted for it."
+                    maximum: 100.0
+                    minimum: 1.0
+                    type: integer
                   offsite:
                     description: Uploads an encrypted copy of the backups to a store outside the cluster. Disabled if unset.
                     properties:
@@ -506,6 +511,23 @@ spec:
                           maximum: 1000000.0
                           minimum: 0.0
                           type: integer
+                        historyLimited:
+                          description: "True if the node keeps fewer backups than the retention asks for, because of spec.backup.maxDiskPercent."
+                          type: boolean
+                        keys:
+                          description: The node's key files. A change starts a backup.
+                          properties:
+                            changedTime:
+                              description: When a pod last found another digest.
+                              maxLength: 40
+                              type: string
+                            digest:
+                              description: Digest of the files' fingerprints.
+                              maxLength: 64
+                              type: string
+                          required:
+                          - digest
+                          type: object
                         name:
                           description: Name of the node.
                           maxLength: 253

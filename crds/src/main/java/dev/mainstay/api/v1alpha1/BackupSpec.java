@@ -34,7 +34,14 @@ public record BackupSpec(
             "Retention of older backups on each node, in days. They are kept at increasing"
                 + " intervals, as disk space allows. If unset, only the newest backups are"
                 + " retained.")
-        @Nullable Integer keepDays) {
+        @Nullable Integer keepDays,
+    @Min(1)
+        @Max(100)
+        @JsonPropertyDescription(
+            "Share of a disk, in percent, at which a node's backup history stops growing if the"
+                + " kubelet or etcd use that disk too. 10 if unset. The newest two backups, and"
+                + " requested and restored ones, are not deleted for it.")
+        @Nullable Integer maxDiskPercent) {
 
   public BackupSpec {
     intervalMinutes = intervalMinutes <= 0 ? 15 : intervalMinutes;

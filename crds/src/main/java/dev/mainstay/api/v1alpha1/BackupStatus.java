@@ -173,7 +173,21 @@ public record BackupStatus(
           @JsonPropertyDescription(
               "Path of the oldest directory member.before-* or member.undone-* that the restore"
                   + " script has left in etcd's data directory; absent if none was found.")
-          @Nullable String oldData) {}
+          @Nullable String oldData,
+      @JsonPropertyDescription(
+              "True if the node keeps fewer backups than the retention asks for, because of"
+                  + " spec.backup.maxDiskPercent.")
+          @Nullable Boolean historyLimited,
+      @JsonPropertyDescription("The node's key files. A change starts a backup.")
+          @Nullable Keys keys) {}
+
+  /** The CA, the service account key and the encryption configuration of a node. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Keys(
+      @Required @Size(max = 64) @JsonPropertyDescription("Digest of the files' fingerprints.")
+          String digest,
+      @Size(max = 40) @JsonPropertyDescription("When a pod last found another digest.")
+          @Nullable String changedTime) {}
 
   /** A step that has failed. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

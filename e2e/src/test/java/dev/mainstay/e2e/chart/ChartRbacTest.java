@@ -94,6 +94,19 @@ class ChartRbacTest {
   }
 
   @Test
+  void offsiteStoreAddsOnlyTheRightToReadItsSecret() {
+    // When
+    List<JsonNode> enabled =
+        Chart.render(Map.of("backup.enabled", true, "backup.secrets", List.of("bucket")));
+
+    // Then
+    assertThat(granted(enabled))
+        .filteredOn(right -> !ALLOWED.contains(right))
+        .containsExactlyInAnyOrder(
+            "kube-system: /pods get", "mainstay-system: /secrets[bucket] get");
+  }
+
+  @Test
   void addressPoolsWriteNothingOfAServiceButItsStatus() {
     // When
     List<JsonNode> enabled = Chart.render(Map.of("addressPools.enabled", true));

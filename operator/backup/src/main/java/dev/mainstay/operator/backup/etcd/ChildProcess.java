@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A program that runs with an empty environment, and is killed at its time limit. Its input and
+ * A program that runs without the pod's variables, and is killed at its time limit. Its input and
  * output go through pipes, so that they work on a full disk too.
  */
 final class ChildProcess implements AutoCloseable {
@@ -40,6 +40,10 @@ final class ChildProcess implements AutoCloseable {
     var builder = new ProcessBuilder(command).directory(folder.toFile());
     // etcd's programs take flags from variables, and Kubernetes sets some for a Service named etcd.
     builder.environment().clear();
+    // Go's threads spin while they look for work, and a backup is to leave the other cores alone.
+    builder.environment().put("GOMAXPROCS", "1");
+    // Most of these programs have a small heap, and would collect it hundreds of times.
+    builder.environment().put("GOGC", command.getFirst().endsWith("/etcd") ? "150" : "600");
     this.title = title;
     this.limit = limit;
     process = builder.start();

@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -80,15 +79,14 @@ public final class Etcdctl {
   /** Lists keys in order, beginning at {@code from}. */
   public List<String> keys(String from, int count, long revision) throws IOException {
     var get = "get --from-key --keys-only --limit=" + count + " --rev=" + revision + " -- ";
-    return transaction(List.of(get + KeyText.quoted(from))).entries().stream()
-        .map(Entry::key)
-        .toList();
+    return transaction(List.of(get + KeyText.quoted(from)), Etcdctl::parseKeys);
   }
 
   /** Reads keys at a revision; 0 is the current one. By default etcd allows 128 at once. */
   public Read read(List<String> keys, long revision) throws IOException {
     return transaction(
-        keys.stream().map(key -> "get --rev=" + revision + " -- " + KeyText.quoted(key)).toList());
+        keys.stream().map(key -> "get --rev=" + revision + " -- " + KeyText.quoted(key)).toList(),
+        Etcdctl::parseRead);
   }
 
   /** Saves a snapshot. At the limit etcdctl is killed, so that the member ends its transaction. */
@@ -99,8 +97,8 @@ public final class Etcdctl {
   }
 
   /** A transaction takes keys from standard input, whereas an argument cannot hold every byte. */
-  private Read transaction(List<String> gets) throws IOException {
-    return request("txn", List.of(), "\n" + String.join("\n", gets) + "\n\n\n", Etcdctl::parseRead);
+  private <T> T transaction(List<String> gets, ChildProcess.Parser<T> parser) throws IOException {
+    return request("txn", List.of(), "\n" + String.join("\n", gets) + "\n\n\n", parser);
   }
 
   private JsonNode json(String command, String... arguments) throws IOException {
@@ -132,6 +130,20 @@ public final class Etcdctl {
     return programs.start("etcdctl", "etcdctl " + command + " at " + url, all, input, killAfter);
   }
 
+  /** Builds no tree, because a large database has hundreds of thousands of keys. */
+  private static List<String> parseKeys(InputStream output) throws IOException {
+    var keys = new ArrayList<String>();
+    try (var parser = JSON.createParser(output)) {
+      parser.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+      for (var token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        if (token == JsonToken.VALUE_STRING && "key".equals(parser.currentName())) {
+          keys.add(new String(parser.getBinaryValue(), ISO_8859_1));
+        }
+      }
+    }
+    return keys;
+  }
+
   /** Holds one value in memory at a time, because each may have more than a megabyte. */
   private static Read parseRead(InputStream output) throws IOException {
     long revision = 0;
@@ -143,7 +155,7 @@ public final class Etcdctl {
           revision = Math.max(revision, parser.getLongValue());
         } else if (token == JsonToken.START_ARRAY && "kvs".equals(parser.currentName())) {
           while (parser.nextToken() == JsonToken.START_OBJECT) {
-            entries.add(entry(JSON.readTree(parser)));
+            entries.add(entry(parser));
           }
         }
       }
@@ -151,15 +163,23 @@ public final class Etcdctl {
     return new Read(revision, entries);
   }
 
-  private static Entry entry(JsonNode node) {
-    var key = Base64.getDecoder().decode(node.path("key").asText());
-    var value = Base64.getDecoder().decode(node.path("value").asText());
+  private static Entry entry(JsonParser parser) throws IOException {
+    var key = new byte[0];
+    var value = new byte[0];
+    long modRevision = 0;
+    long version = 0;
+    for (var field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
+      parser.nextToken();
+      switch (field) {
+        case "key" -> key = parser.getBinaryValue();
+        case "value" -> value = parser.getBinaryValue();
+        case "mod_revision" -> modRevision = parser.getValueAsLong();
+        case "version" -> version = parser.getValueAsLong();
+        default -> parser.skipChildren();
+      }
+    }
     return new Entry(
-        new String(key, ISO_8859_1),
-        node.path("mod_revision").asLong(),
-        node.path("version").asLong(),
-        Digests.sha256(value),
-        value.length);
+        new String(key, ISO_8859_1), modRevision, version, Digests.sha256(value), value.length);
   }
 
   private static String clusterId(JsonNode answer) {

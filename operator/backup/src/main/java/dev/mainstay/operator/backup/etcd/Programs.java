@@ -49,6 +49,16 @@ public record Programs(Path folder, Path scratch) {
     return bytes + "-" + Long.toHexString(checksum.getValue());
   }
 
+  /**
+   * The JDK uses the CPU's instructions for SHA-256 only with C2, which costs more than it saves.
+   */
+  public String sha256(Path file, Duration limit) throws IOException {
+    var command = List.of("sha256sum", "--zero", file.toString());
+    try (var child = new ChildProcess("sha256sum", command, scratch, "", limit)) {
+      return child.result(output -> new String(output.readNBytes(64), UTF_8));
+    }
+  }
+
   ChildProcess start(
       String program, String title, List<String> arguments, String input, Duration limit)
       throws IOException {

@@ -11,9 +11,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The backups of a node. A backup counts if NAME.db and NAME.info exist and agree on the size.
@@ -76,7 +79,13 @@ public final class BackupFolder {
       var chosen = Files.exists(mark) ? Files.getLastModifiedTime(mark).toInstant() : requested;
       stored.add(
           new StoredBackup(
-              backup.name(), time, info.clusterId(), backup.revision(), backup.bytes(), chosen));
+              backup.name(),
+              time,
+              info.clusterId(),
+              backup.revision(),
+              backup.bytes(),
+              chosen,
+              info.limitable()));
     }
     return stored;
   }
@@ -87,6 +96,28 @@ public final class BackupFolder {
         .filter(file -> file.endsWith(INFO))
         .flatMap(file -> read(file.substring(0, file.length() - INFO.length())).stream())
         .toList();
+  }
+
+  /**
+   * The fingerprints of all encryption configurations that a backup here or a fetched one names,
+   * also one that is damaged or has a later format.
+   */
+  public Set<String> neededKeys() throws IOException {
+    var line = BackupInfo.ENCRYPTION + "=";
+    var needed = new HashSet<String>();
+    for (var folder :
+        Stream.of(path, path.resolve("fetched")).filter(Files::isDirectory).toList()) {
+      try (var infos = Files.newDirectoryStream(folder, "etcd-*" + INFO)) {
+        for (var info : infos) {
+          if (Files.isRegularFile(info) && Files.size(info) <= MAX_INFO_BYTES) {
+            Files.readAllLines(info, ISO_8859_1).stream()
+                .filter(text -> text.startsWith(line))
+                .forEach(text -> needed.add(text.substring(line.length())));
+          }
+        }
+      }
+    }
+    return needed;
   }
 
   /** Makes the draft a backup. It counts from the last rename on. */

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param fingerprints SHA-256 of the cluster's key files, by the keys in {@link #FINGERPRINTS}
  * @param kubernetesVersion of the node's API server; empty if it is not known
  * @param requested whether somebody has asked for the backup
+ * @param limitable false for the backups of versions without a limit on the history
  */
 public record BackupInfo(
     ProvenBackup backup,
@@ -26,11 +27,17 @@ public record BackupInfo(
     String members,
     Map<String, String> fingerprints,
     String kubernetesVersion,
-    boolean requested) {
+    boolean requested,
+    boolean limitable) {
   public static final String CA = "ca-sha256";
   public static final String SERVICE_ACCOUNT = "sa-sha256";
   public static final String ENCRYPTION = "encryption-sha256";
-  private static final List<String> FINGERPRINTS = List.of(CA, SERVICE_ACCOUNT, ENCRYPTION);
+
+  /** Has the value "true" in place of a fingerprint if the API server has encrypted nothing. */
+  public static final String UNENCRYPTED = "unencrypted";
+
+  private static final List<String> FINGERPRINTS =
+      List.of(CA, SERVICE_ACCOUNT, ENCRYPTION, UNENCRYPTED);
 
   /** The numbers go into a status, and readers of JSON round larger ones. */
   private static final long MAX_NUMBER = (1L << 53) - 1;
@@ -63,6 +70,9 @@ public record BackupInfo(
     }
     if (requested) {
       lines.add("requested=true");
+    }
+    if (limitable) {
+      lines.add("limitable=true");
     }
     return String.join("\n", lines) + "\n";
   }
@@ -103,7 +113,8 @@ public record BackupInfo(
               values.getOrDefault("members", ""),
               Map.copyOf(fingerprints),
               values.getOrDefault("kubernetes-version", ""),
-              "true".equals(values.get("requested"))));
+              "true".equals(values.get("requested")),
+              "true".equals(values.get("limitable"))));
     } catch (IllegalArgumentException | DateTimeParseException _) {
       return Optional.empty();
     }

@@ -66,7 +66,7 @@ public record DiskSpace(long free, long total) {
     return databaseBytes * 22 / 10 + Math.max(reserve, MIN_RESERVE);
   }
 
-  private long share(int percent) {
+  public long share(int percent) {
     return total / 100 * percent;
   }
 }

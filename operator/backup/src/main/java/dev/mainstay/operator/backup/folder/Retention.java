@@ -4,7 +4,6 @@ import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
 
-import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,14 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which backups of a node are deleted, and which are reported. It counts hours and days
  * that have a backup instead of ages, so that neither a pause nor a wrong clock ends the history.
  *
  * @param keepDays 0 if only the newest {@code keep} backups stay
+ * @param limited see {@link LimitedBackups}. They hold their places in the history
  */
-public record Retention(int keep, int keepDays, Instant now) {
+public record Retention(int keep, int keepDays, Instant now, List<StoredBackup> limited) {
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(5);
   private static final List<Duration> STEPS = List.of(Duration.ofHours(1), Duration.ofHours(4));
   private static final int PER_STEP = 6;
@@ -37,10 +38,6 @@ public record Retention(int keep, int keepDays, Instant now) {
     FUTURE,
     RECENT,
     SPARED
-  }
-
-  public static Retention of(BackupOrder order, Instant now) {
-    return new Retention(order.keep(), order.keepDays(), now);
   }
 
   /** The backups that nothing keeps, now that {@code justMade} is proven. */
@@ -58,6 +55,28 @@ public record Retention(int keep, int keepDays, Instant now) {
     return withoutNewest(Rank.SPARED, backups);
   }
 
+  /** What has to go, as far as anything may, so that the backups have at most {@code bytes}. */
+  public List<StoredBackup> beyond(long bytes, List<StoredBackup> oldestFirst) {
+    var newest = last(2, oldestFirst.stream().filter(b -> !isFuture(b.time(), now)).toList());
+    long excess = oldestFirst.stream().mapToLong(StoredBackup::bytes).sum() - bytes;
+    var result = new ArrayList<StoredBackup>();
+    for (var backup : withoutNewest(Rank.RECENT, oldestFirst)) {
+      if (excess > 0 && backup.limitable() && backup.chosen() == null && !newest.contains(backup)) {
+        result.add(backup);
+        excess -= backup.bytes();
+      }
+    }
+    return result;
+  }
+
+  /** The backups of {@link #limited} that the node would still have without its limit. */
+  public List<StoredBackup> missed(Collection<StoredBackup> backups) {
+    return ranks(backups, "").entrySet().stream()
+        .filter(e -> e.getValue() != Rank.SURPLUS && !backups.contains(e.getKey()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /** After a jump of the clock, only the revision tells which backup was taken last. */
   private List<StoredBackup> withoutNewest(Rank limit, Collection<StoredBackup> backups) {
     var result = new ArrayList<>(upTo(limit, backups, ""));
@@ -72,9 +91,18 @@ public record Retention(int keep, int keepDays, Instant now) {
   }
 
   private List<StoredBackup> upTo(Rank limit, Collection<StoredBackup> backups, String justMade) {
+    return ranks(backups, justMade).entrySet().stream()
+        .filter(e -> e.getValue().compareTo(limit) <= 0 && backups.contains(e.getKey()))
+        .sorted(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private Map<StoredBackup, Rank> ranks(Collection<StoredBackup> backups, String justMade) {
+    var names = backups.stream().map(StoredBackup::name).toList();
     // After the clock was set back, the backup just made does not have the newest name.
     var sorted =
-        backups.stream()
+        Stream.concat(backups.stream(), limited.stream().filter(b -> !names.contains(b.name())))
             .sorted(
                 comparing((StoredBackup b) -> b.name().equals(justMade))
                     .thenComparing(StoredBackup::name))
@@ -94,11 +122,7 @@ public record Retention(int keep, int keepDays, Instant now) {
       rankHistory(ranks, future);
       raise(ranks, chosen(sorted, recent.isEmpty() ? now : recent.getFirst().time()), Rank.SPARED);
     }
-    return ranks.entrySet().stream()
-        .filter(e -> e.getValue().compareTo(limit) <= 0)
-        .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .toList();
+    return ranks;
   }
 
   private void rankHistory(Map<StoredBackup, Rank> ranks, List<StoredBackup> oldestFirst) {

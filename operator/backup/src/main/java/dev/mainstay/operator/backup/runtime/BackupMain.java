@@ -67,6 +67,8 @@ public final class BackupMain {
           false,
           false,
           null,
+          null,
+          false,
           null);
     }
   }
@@ -103,7 +105,8 @@ public final class BackupMain {
             Path.of(PodLayout.STORE),
             Path.of(PodLayout.OUTBOX),
             new DataDirectory(
-                Path.of(PodLayout.DATA_ROOT), environment.getOrDefault(PodLayout.DATA_PATH, "")));
+                Path.of(PodLayout.DATA_ROOT), environment.getOrDefault(PodLayout.DATA_PATH, "")),
+            Path.of(PodLayout.KEPT_KEYS));
     var tlsFlags = new ArrayList<String>();
     Map.of("--cacert=", PodLayout.CA, "--cert=", PodLayout.CERTIFICATE, "--key=", PodLayout.KEY)
         .forEach(

@@ -40,7 +40,9 @@ final class Messages {
                 result.cannotRestore(),
                 result.historyShortened(),
                 result.keyChanges(),
-                result.oldData()));
+                result.oldData(),
+                result.historyLimited(),
+                result.keysDigest()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

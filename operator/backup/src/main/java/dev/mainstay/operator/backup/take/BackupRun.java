@@ -2,10 +2,14 @@ package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.folder.BackupFolder;
+import dev.mainstay.operator.backup.folder.BackupInfo;
 import dev.mainstay.operator.backup.folder.FolderLock;
+import dev.mainstay.operator.backup.folder.KeptKeys;
+import dev.mainstay.operator.backup.folder.LimitedBackups;
 import dev.mainstay.operator.backup.folder.RestoreKit;
 import dev.mainstay.operator.backup.folder.Retention;
 import dev.mainstay.operator.backup.folder.ShortenedMark;
+import dev.mainstay.operator.backup.folder.StoreMemory;
 import dev.mainstay.operator.backup.offsite.ArchiveEncryptor;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
@@ -26,6 +30,9 @@ public final class BackupRun {
   private final Pod pod;
   private final BackupOrder order;
   private final BackupFolder folder;
+  private final KeptKeys kept;
+  private final StoreMemory memory;
+  private NodeKeys keys = NodeKeys.NONE;
   private Proof.@Nullable Result proof;
   private @Nullable String provenTools;
   private boolean cannotRestore;
@@ -33,7 +40,10 @@ public final class BackupRun {
   public BackupRun(Pod pod, BackupOrder order) {
     this.pod = pod;
     this.order = order;
-    this.folder = new BackupFolder(pod.folders().backups());
+    var folders = pod.folders();
+    this.folder = new BackupFolder(folders.backups());
+    this.kept = new KeptKeys(folders.keptKeys(), folders.backups(), folders.hostPath());
+    this.memory = new StoreMemory(folders.backups());
   }
 
   /** Failures are part of the result, which also names the older backups. */
@@ -41,12 +51,16 @@ public final class BackupRun {
     try (var _ = FolderLock.acquire(pod.folders().backups(), pod.limits().lock())) {
       return runLocked();
     } catch (IOException e) {
+      readKeys();
       return report(folderFailure(e));
     }
   }
 
   private TakeResult runLocked() {
     BackupFailure failure = null;
+    // Before the save: the last step of a rotation may remove a key that the snapshot still needs.
+    readKeys();
+    var keyFailure = keepKey();
     try {
       cleanUp();
       var tools = pod.programs().toolsChecksum();
@@ -55,14 +69,16 @@ public final class BackupRun {
       var snapshot = order.snapshot();
       if (snapshot != null) {
         requireRestorer();
-        proof = new NewBackup(pod, order, folder).make(snapshot);
+        proof = new NewBackup(pod, order, folder).make(snapshot, keys);
         provenTools = tools;
         if (!known || problem != null) {
           problem = installKit(true);
         }
       }
-      new DiskSpaceCheck(pod, order, folder).trimHistory();
-      failure = problem;
+      var space = new DiskSpaceCheck(pod, order, folder);
+      space.trimHistory();
+      space.limitHistory();
+      failure = problem != null ? problem : keyFailure;
     } catch (BackupException e) {
       failure = e.failure();
     } catch (IOException e) {
@@ -75,7 +91,39 @@ public final class BackupRun {
     } catch (IOException | UncheckedIOException e) {
       pod.log().accept("Temporary files remain until the next run: " + e);
     }
+    try {
+      kept.prune();
+      var store = order.store();
+      if (store != null) {
+        memory.remember(store, pod.clock().instant());
+      }
+    } catch (IOException e) {
+      failure = failure == null ? folderFailure(e) : failure;
+    }
     return report(failure);
+  }
+
+  private void readKeys() {
+    keys = order.stacked() ? NodeKeys.read(pod.folders().kubernetes(), pod.log()) : NodeKeys.NONE;
+  }
+
+  /** Also for the backups of earlier versions, as long as the node has their configuration. */
+  private @Nullable BackupFailure keepKey() {
+    var config = keys.encryptionConfig();
+    try {
+      if (config != null
+          && (order.snapshot() != null
+              || folder.neededKeys().contains(keys.fingerprints().get(BackupInfo.ENCRYPTION)))) {
+        kept.keep(config);
+      }
+      return null;
+    } catch (IOException e) {
+      return new BackupFailure(
+          Cause.SAVE_FAILED,
+          "The encryption configuration that the backups need cannot be kept. Make sure that root"
+              + " can write to /etc/kubernetes/mainstay-keys: "
+              + e);
+    }
   }
 
   /** Returns a failure instead of throwing it, because the backup may yet free a full disk. */
@@ -112,7 +160,10 @@ public final class BackupRun {
     List<KeyChange> keyChanges = null;
     try {
       proven = folder.proven();
-      keyChanges = keyChanges();
+      keyChanges =
+          order.stacked()
+              ? keys.changesSince(folder.infos(), kept.fingerprints()).orElse(null)
+              : List.of();
     } catch (IOException e) {
       failure = failure == null ? folderFailure(e) : failure;
     }
@@ -131,20 +182,23 @@ public final class BackupRun {
         cannotRestore,
         ShortenedMark.in(pod.folders().backups()).isRecent(now),
         keyChanges,
-        pod.folders().data().oldestSetAside(pod.log()).orElse(null));
-  }
-
-  private @Nullable List<KeyChange> keyChanges() throws IOException {
-    return order.stacked()
-        ? NodeKeys.read(pod.folders().kubernetes(), pod.log())
-            .changesSince(folder.infos())
-            .orElse(null)
-        : List.of();
+        pod.folders().data().oldestSetAside(pod.log()).orElse(null),
+        new LimitedBackups(pod.folders().backups()).any(),
+        keys.digest());
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {
     var folders = pod.folders();
     try {
+      var store = order.store();
+      if (store != null && memory.isRolledBack(store, now)) {
+        return new BackupFailure(
+            Cause.OFFSITE_FAILED,
+            ("Nothing is uploaded: the off-site Secret is from %s, and its recipients or its"
+                    + " bucket were replaced after that. A restore brings such a Secret back. Write it"
+                    + " again with the current values. See docs/backup.md#replace-the-age-key.")
+                .formatted(store.time()));
+      }
       pod.log().accept("Encrypting " + name);
       ArchiveEncryptor.encrypt(
           order,
@@ -157,6 +211,8 @@ public final class BackupRun {
       return null;
     } catch (BackupException e) {
       return e.failure();
+    } catch (IOException e) {
+      return new BackupFailure(Cause.OFFSITE_FAILED, folderFailure(e).message());
     } catch (RuntimeException e) {
       return unexpected(Cause.OFFSITE_FAILED, e);
     }

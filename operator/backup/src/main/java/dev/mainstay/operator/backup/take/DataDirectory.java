@@ -20,6 +20,11 @@ public record DataDirectory(Path root, String hostPath) {
   private static final Pattern SET_ASIDE =
       Pattern.compile("member\\.(before|undone)-\\d{8}T\\d{6}Z");
 
+  /** Where the pod has the directory; empty if it is not mounted. */
+  Optional<Path> path() {
+    return hostPath.isEmpty() ? Optional.empty() : Optional.of(Path.of(root + hostPath));
+  }
+
   /** The node's path of the oldest data that the restore script has set aside. Never throws. */
   Optional<String> oldestSetAside(Consumer<String> log) {
     if (hostPath.isEmpty()) {

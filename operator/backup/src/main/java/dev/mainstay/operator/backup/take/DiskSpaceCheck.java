@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.take;
 import dev.mainstay.operator.backup.BackupException;
 import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.DiskSpace;
+import dev.mainstay.operator.backup.folder.LimitedBackups;
 import dev.mainstay.operator.backup.folder.Retention;
 import dev.mainstay.operator.backup.folder.ShortenedMark;
 import dev.mainstay.operator.backup.folder.StoredBackup;
@@ -58,6 +59,22 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
     }
   }
 
+  /** Keeps the history within its share of a disk that the kubelet or etcd use too. */
+  void limitHistory() throws IOException {
+    var disk = disk();
+    boolean shared =
+        Stream.concat(Stream.of(pod.folders().scratch()), pod.folders().data().path().stream())
+            .anyMatch(other -> pod.disks().of(other).isSameDisk(disk));
+    long limit = disk.share(order.maxDiskPercent());
+    var stored = folder.stored();
+    var retention = retention();
+    var beyond = shared && limit > 0 ? retention.beyond(limit, stored) : List.<StoredBackup>of();
+    limited().write(Stream.concat(retention.missed(stored).stream(), beyond.stream()).toList());
+    beyond.forEach(
+        b -> pod.log().accept("Deleting " + b.name() + ", because the history is at its limit"));
+    folder.delete(beyond);
+  }
+
   /** Thins the history on a filling disk, but only if that frees enough. */
   void trimHistory() throws IOException {
     if (order.keepDays() == 0) {
@@ -74,8 +91,12 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
             .orElse(List.of()));
   }
 
-  private Retention retention() {
-    return Retention.of(order, pod.clock().instant());
+  Retention retention() throws IOException {
+    return limited().retention(order, pod.clock().instant());
+  }
+
+  private LimitedBackups limited() {
+    return new LimitedBackups(pod.folders().backups());
   }
 
   private ShortenedMark mark() {

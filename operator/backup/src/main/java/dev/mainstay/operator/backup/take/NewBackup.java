@@ -1,17 +1,14 @@
 package dev.mainstay.operator.backup.take;
 
 import dev.mainstay.operator.backup.BackupException;
-import dev.mainstay.operator.backup.Digests;
 import dev.mainstay.operator.backup.folder.BackupFolder;
 import dev.mainstay.operator.backup.folder.BackupInfo;
-import dev.mainstay.operator.backup.folder.Retention;
 import dev.mainstay.operator.backup.folder.SafeText;
 import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Saves one snapshot, has it proven, and keeps it. */
@@ -29,7 +26,7 @@ final class NewBackup {
     this.folder = folder;
   }
 
-  Proof.Result make(BackupOrder.Snapshot from) throws BackupException {
+  Proof.Result make(BackupOrder.Snapshot from, NodeKeys keys) throws BackupException {
     var member = SafeText.name(from.member());
     try {
       var source = pod.member(from.url());
@@ -52,7 +49,7 @@ final class NewBackup {
       long saveMillis = pod.millisSince(start);
       long bytes = Files.size(draft);
       // Hashed before the proof, so that damage after the proof cannot get a matching digest.
-      var sha256 = Digests.sha256(draft);
+      var sha256 = pod.programs().sha256(draft, pod.limits().restoreOf(bytes));
       pod.log().accept("Saved " + bytes + " bytes in " + saveMillis + " ms");
 
       var proof = new Proof(pod, witness, before).prove(draft, bytes, from.compareWith());
@@ -76,14 +73,13 @@ final class NewBackup {
               status.clusterId(),
               status.version(),
               SafeText.members(order.members()),
-              order.stacked()
-                  ? NodeKeys.read(pod.folders().kubernetes(), pod.log()).fingerprints()
-                  : Map.of(),
+              keys.fingerprints(),
               kubernetesVersion(),
-              order.requested()));
+              order.requested(),
+              true));
       pod.log()
           .accept("Kept " + slot.name() + " after comparing " + proof.keysCompared() + " keys");
-      folder.prune(slot.name(), Retention.of(order, pod.clock().instant()));
+      folder.prune(slot.name(), space.retention());
       space.unmarkIfReplaced(room, slot.name());
       return proof;
     } catch (IOException e) {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.backup.take;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.mainstay.operator.backup.Digests;
@@ -14,8 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The files of a node that the data in etcd depends on. Backups are compared only with their own
@@ -25,8 +29,16 @@ import java.util.regex.Pattern;
  * @param hasManifest whether the API server's manifest, which names the encryption configuration,
  *     is there
  * @param readsPlainText whether the API server accepts data that is not encrypted
+ * @param encryptionConfig null if there is none, or it cannot be read
  */
-record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean readsPlainText) {
+record NodeKeys(
+    Map<String, String> fingerprints,
+    boolean hasManifest,
+    boolean readsPlainText,
+    @Nullable Path encryptionConfig) {
+  /** For an external etcd. */
+  static final NodeKeys NONE = new NodeKeys(Map.of(), false, true, null);
+
   private static final int MAX_CONFIG_BYTES = 1 << 20;
 
   /** {@code kubernetes}: where the node's /etc/kubernetes is mounted. */
@@ -48,14 +60,35 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
         log.accept("The node has no " + file.getKey() + ": " + e);
       }
     }
+    boolean hasManifest = true;
+    try {
+      var manifest = Files.readString(kubernetes.resolve(ClusterKeys.API_SERVER), ISO_8859_1);
+      if (manifest.contains("etcd-servers") && !manifest.contains("encryption-provider-config")) {
+        fingerprints.put(BackupInfo.UNENCRYPTED, "true");
+      }
+    } catch (IOException _) {
+      hasManifest = false;
+    }
     return new NodeKeys(
         Map.copyOf(fingerprints),
-        Files.isReadable(kubernetes.resolve(ClusterKeys.API_SERVER)),
-        readsPlainText);
+        hasManifest,
+        readsPlainText,
+        fingerprints.containsKey(BackupInfo.ENCRYPTION) ? files.get(BackupInfo.ENCRYPTION) : null);
   }
 
-  /** Empty if that cannot be told now: people move a manifest away to restart the API server. */
-  Optional<List<KeyChange>> changesSince(List<BackupInfo> backups) {
+  /** Changes with any of the files; null while the manifest is moved away. */
+  @Nullable String digest() {
+    var text = new TreeMap<>(fingerprints).toString();
+    return hasManifest ? Digests.sha256(text.getBytes(UTF_8)).substring(0, 16) : null;
+  }
+
+  /**
+   * The backups that may need a file which the node has lost. Empty if that cannot be told now:
+   * people move a manifest away to restart the API server.
+   *
+   * @param kept fingerprints of the encryption configurations that the node has kept
+   */
+  Optional<List<KeyChange>> changesSince(List<BackupInfo> backups, Set<String> kept) {
     if (!hasManifest && backups.stream().anyMatch(NodeKeys::hadManifest)) {
       return Optional.empty();
     }
@@ -63,7 +96,7 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
     for (KeyChange.Key key : KeyChange.Key.values()) {
       var times =
           backups.stream()
-              .filter(info -> changed(key, info.fingerprints()))
+              .filter(info -> changed(key, info.fingerprints(), kept))
               .map(info -> info.backup().time())
               .sorted()
               .toList();
@@ -79,7 +112,7 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
         || info.fingerprints().containsKey(BackupInfo.ENCRYPTION);
   }
 
-  private boolean changed(KeyChange.Key key, Map<String, String> then) {
+  private boolean changed(KeyChange.Key key, Map<String, String> then, Set<String> kept) {
     String name =
         switch (key) {
           case ENCRYPTION -> BackupInfo.ENCRYPTION;
@@ -88,10 +121,14 @@ record NodeKeys(Map<String, String> fingerprints, boolean hasManifest, boolean r
         };
     String old = then.get(name);
     if (old != null) {
-      return !old.equals(fingerprints.get(name));
+      return !old.equals(fingerprints.get(name)) && !kept.contains(old);
     }
-    // A backup from before encryption was enabled needs the provider identity.
-    return key == KeyChange.Key.ENCRYPTION && !then.isEmpty() && !readsPlainText;
+    // A backup from before encryption was enabled needs the provider identity. The script
+    // sees to that if the backup has the mark.
+    return key == KeyChange.Key.ENCRYPTION
+        && !then.isEmpty()
+        && !then.containsKey(BackupInfo.UNENCRYPTED)
+        && !readsPlainText;
   }
 
   private static boolean eachResourceHasIdentity(Path config) throws IOException {

@@ -38,7 +38,8 @@ public record Pod(
       Path kubernetes,
       Path store,
       Path outbox,
-      DataDirectory data) {}
+      DataDirectory data,
+      Path keptKeys) {}
 
   /**
    * Time limits.

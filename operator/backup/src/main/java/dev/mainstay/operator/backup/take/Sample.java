@@ -14,8 +14,8 @@ final class Sample {
 
   private static final int MAX_PAGE = 50_000;
 
-  /** Half of the operations that etcd allows in a transaction by default. */
-  private static final int MAX_BATCH = 64;
+  /** By default, etcd allows 128 operations in a transaction. Each batch costs two processes. */
+  private static final int MAX_BATCH = 125;
 
   /** Keeps a request below etcd's limit of 1.5 MiB if keys are very long. */
   private static final int MAX_REQUEST_BYTES = 512 << 10;

@@ -95,7 +95,7 @@ class BackupFolderTest {
     // When
     var later = add(NOW.plusSeconds(60));
     folder.removeLeftovers();
-    folder.prune(later.name(), new Retention(1, 0, NOW));
+    folder.prune(later.name(), new Retention(1, 0, NOW, List.of()));
 
     // Then
     assertThat(folder.proven()).containsExactly(later);

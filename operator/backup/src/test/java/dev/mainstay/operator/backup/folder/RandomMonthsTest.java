@@ -110,7 +110,7 @@ class RandomMonthsTest {
   private boolean take(boolean requested) {
     now = now.plus(Duration.ofMinutes(30));
     var time = now.plus(clockError);
-    var retention = new Retention(KEEP, 7, time);
+    var retention = new Retention(KEEP, 7, time, List.of());
     var expendable = retention.expendable(stored);
     boolean evicting = disk().free() < 15 * PERCENT;
     var freed =
@@ -131,7 +131,8 @@ class RandomMonthsTest {
             "id-" + clusterId,
             taken.size(),
             PERCENT,
-            requested ? time : null);
+            requested ? time : null,
+            false);
     taken.add(made);
     stored.add(made);
     stored.removeAll(retention.surplus(stored, made.name()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -33,10 +34,10 @@ class RetentionTest {
         var future = names.tailSet(limit, false);
         int pastBefore = past.size();
         int futureBefore = future.size();
-        stored.add(new StoredBackup(made, now, "ab", run, 1, now));
+        stored.add(new StoredBackup(made, now, "ab", run, 1, now, false));
 
         // When
-        var surplus = new Retention(keep, 0, now).surplus(stored, made);
+        var surplus = new Retention(keep, 0, now, List.of()).surplus(stored, made);
         stored.removeAll(surplus);
         surplus.forEach(deleted -> names.remove(deleted.name()));
 

@@ -17,7 +17,7 @@ public final class StoredBackups {
     var name = BackupName.of(time, "cp-1");
     var backup =
         new ProvenBackup(name, time.toString(), "m0", 1, 1, bytes, "0".repeat(64), 1, 1, 1, 1);
-    var info = new BackupInfo(backup, "cp-1", "ab", "3.6.5", "", Map.of(), "", false);
+    var info = new BackupInfo(backup, "cp-1", "ab", "3.6.5", "", Map.of(), "", false, false);
     try (var file = new RandomAccessFile(folder.resolve(name + ".db").toFile(), "rw")) {
       file.setLength(bytes);
     }

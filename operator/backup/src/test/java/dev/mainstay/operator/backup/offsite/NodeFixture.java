@@ -65,7 +65,9 @@ final class NodeFixture {
         keys,
         0,
         false,
-        List.of());
+        List.of(),
+        0,
+        null);
   }
 
   void apiServerHas(String arguments) throws IOException {

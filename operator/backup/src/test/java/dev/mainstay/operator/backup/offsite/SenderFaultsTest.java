@@ -119,7 +119,8 @@ class SenderFaultsTest {
     var snapshot = new BackupOrder.Snapshot("m0", "", "", null);
     var order =
         new BackupOrder(
-            "main", "cp-1", true, "ab", List.of(), 2, snapshot, true, true, 0, false, List.of());
+            "main", "cp-1", true, "ab", List.of(), 2, snapshot, true, true, 0, false, List.of(), 0,
+            null);
     SenderTest.assertStored(Sender.send(order, node.outbox, node.store, Clock.systemUTC()), backup);
     var proven = List.copyOf(store.objects.keySet());
     store.on(GET_BACKUP, FakeStore.xml(200, "the page of a proxy"));

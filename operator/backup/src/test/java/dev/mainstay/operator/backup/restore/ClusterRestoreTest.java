@@ -114,6 +114,25 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void keyThatOneNodeLacksIsFoundBeforeAnyStops() throws Exception {
+    // Given
+    give("60 60 60");
+    MissingKeysTest.backupNeeds(nodes.get(1), NEWEST, "secrets: a=1");
+    for (var node : nodes) {
+      node.node().useRealKubectl();
+      MissingKeysTest.apiServerHas(node, "secrets: b=2 a=1");
+    }
+    MissingKeysTest.apiServerHas(nodes.get(2), "secrets: b=2");
+    String command = "--yes --backup " + NEWEST + " " + ALL;
+
+    // When, Then
+    assertThat(run(command, "").refused()).contains(": cp-3 lacks the aescbc key a for secrets.");
+    assertThat(nodes).allMatch(MockNode::runs);
+    run("--ignore-missing-keys " + command, "").succeeded();
+    assertAllHave("newest");
+  }
+
+  @Test
   void sameCommandAgainKeepsNewerWrites() throws Exception {
     // Given
     give("60 60 60");

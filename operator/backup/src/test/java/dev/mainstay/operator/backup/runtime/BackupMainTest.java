@@ -59,8 +59,8 @@ class BackupMainTest {
     var json =
         Messages.encode(
             new TakeResult(
-                failure, backup, 1, null, null, failure, null, null, false, true, changes,
-                oldData));
+                failure, backup, 1, null, null, failure, null, null, false, true, changes, oldData,
+                false, null));
 
     // Then
     assertThat(json).hasSizeLessThan(3 * 1024);

@@ -217,7 +217,9 @@ class BackupRunFaultsTest {
                 false,
                 0,
                 false,
-                List.of()));
+                List.of(),
+                0,
+                null));
 
     // Then
     assertThat(result.failure().cause()).isEqualTo(Cause.SAVE_FAILED);

@@ -146,7 +146,9 @@ class BackupRunTest {
             false,
             0,
             false,
-            List.of());
+            List.of(),
+            0,
+            null);
 
     // When
     var result = node.take(order);
@@ -222,7 +224,8 @@ class BackupRunTest {
     // Given an earlier pod, and then a proven image without etcdutl
     var order =
         new BackupOrder(
-            "main", "cp-1", false, "0", List.of(), 2, null, false, false, 0, false, List.of());
+            "main", "cp-1", false, "0", List.of(), 2, null, false, false, 0, false, List.of(), 0,
+            null);
     node.take(order);
     var restore = node.backups.resolve("restore");
     var inode = Files.getAttribute(restore, "unix:ino");
@@ -237,7 +240,8 @@ class BackupRunTest {
     assertThat(result)
         .isEqualTo(
             new TakeResult(
-                null, null, 0, null, null, null, null, null, false, false, List.of(), null));
+                null, null, 0, null, null, null, null, null, false, false, List.of(), null, false,
+                null));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

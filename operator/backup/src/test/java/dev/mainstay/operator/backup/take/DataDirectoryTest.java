@@ -54,7 +54,7 @@ class DataDirectoryTest {
     Path empty = Files.createDirectory(root.resolve("empty"));
     var data = new DataDirectory(root, "/var/lib/etcd");
     return new Pod(
-        new Pod.Folders(backups, "/backups", programs, empty, empty, empty, empty, data),
+        new Pod.Folders(backups, "/backups", programs, empty, empty, empty, empty, data, root),
         List.of(),
         Pod.Limits.DEFAULT,
         _ -> new DiskSpace(50L << 30, 100L << 30),

@@ -82,7 +82,7 @@ class DiskSpaceCheckTest {
     var pod =
         new Pod(
             new Pod.Folders(
-                path, "/backups", path, path, path, path, path, new DataDirectory(path, "")),
+                path, "/backups", path, path, path, path, path, new DataDirectory(path, ""), path),
             List.of(),
             Pod.Limits.DEFAULT,
             _ -> new DiskSpace(Math.min(total, withoutBackups - used()), total),
@@ -93,7 +93,7 @@ class DiskSpaceCheckTest {
     var order =
         new BackupOrder(
             "main", "cp-1", true, "ab", List.of(), 8, snapshot, false, false, keepDays, false,
-            List.of());
+            List.of(), 0, null);
     return new DiskSpaceCheck(pod, order, new BackupFolder(path));
   }
 

@@ -19,6 +19,7 @@ final class FakeNode {
   final Path programs;
   final Path scratch;
   final Path kubernetes;
+  final Path keptKeys;
   private final Path root;
 
   Instant now = Instant.parse("2026-12-27T09:15:00Z");
@@ -31,6 +32,7 @@ final class FakeNode {
     programs = Files.createDirectories(root.resolve("programs"));
     scratch = Files.createDirectories(root.resolve("scratch"));
     kubernetes = Files.createDirectories(root.resolve("kubernetes"));
+    keptKeys = Files.createDirectories(kubernetes.resolve("mainstay-keys"));
     Files.createDirectories(root.resolve("store"));
     Files.createDirectories(root.resolve("outbox"));
     script("etcd", "exec '" + LabPrograms.path("etcd") + "' \"$@\"");
@@ -68,7 +70,8 @@ final class FakeNode {
             kubernetes,
             root.resolve("store"),
             root.resolve("outbox"),
-            new DataDirectory(root, ""));
+            new DataDirectory(root, ""),
+            keptKeys);
     var limits =
         new Pod.Limits(
             Duration.ofMillis(200), Duration.ofSeconds(20), saveLimit, Duration.ofMinutes(1));
@@ -116,12 +119,27 @@ final class FakeNode {
         false,
         0,
         false,
-        List.of());
+        List.of(),
+        0,
+        null);
   }
 
   /** The order of a pod that takes no backup. */
   static BackupOrder visit(List<String> provenTools) {
     return new BackupOrder(
-        "main", "cp-1", false, "0", List.of(), 2, null, false, false, 0, false, provenTools);
+        "main",
+        "cp-1",
+        false,
+        "0",
+        List.of(),
+        2,
+        null,
+        false,
+        false,
+        0,
+        false,
+        provenTools,
+        0,
+        null);
   }
 }

@@ -140,7 +140,8 @@ class HistoryTest extends WithLiveEtcd {
     leaveFree(13);
     node.take(
         new BackupOrder(
-            "main", "cp-1", true, "0", List.of(), 2, null, false, false, 7, false, List.of()));
+            "main", "cp-1", true, "0", List.of(), 2, null, false, false, 7, false, List.of(), 0,
+            null));
 
     // Then
     assertThat(names()).containsAll(old.subList(6, 10)).hasSize(5);
@@ -225,6 +226,8 @@ class HistoryTest extends WithLiveEtcd {
         false,
         keepDays,
         requested,
-        List.of());
+        List.of(),
+        0,
+        null);
   }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class NodeKeysTest {
     var backups = List.of(backup("1", old), backup("2", old), backup("3", keys().fingerprints()));
 
     // When, Then
-    assertThat(keys().changesSince(backups))
+    assertThat(keys().changesSince(backups, Set.of()))
         .contains(Stream.ofNullable(expected).map(key -> new KeyChange(key, 2, "1", "2")).toList());
   }
 
@@ -78,7 +79,7 @@ class NodeKeysTest {
     write("enc/a.yaml", config);
 
     // When, Then
-    assertThat(keys().changesSince(backups).orElseThrow()).hasSize(changes);
+    assertThat(keys().changesSince(backups, Set.of()).orElseThrow()).hasSize(changes);
   }
 
   @Test
@@ -88,7 +89,7 @@ class NodeKeysTest {
     Files.delete(kubernetes.resolve(MANIFEST));
 
     // When, Then
-    assertThat(keys().changesSince(backups)).isEmpty();
+    assertThat(keys().changesSince(backups, Set.of())).isEmpty();
   }
 
   @ParameterizedTest
@@ -101,7 +102,7 @@ class NodeKeysTest {
     var backups = List.of(BackupInfo.parse(Files.readString(file)).orElseThrow());
 
     // When, Then
-    assertThat(keys().changesSince(backups).orElseThrow())
+    assertThat(keys().changesSince(backups, Set.of()).orElseThrow())
         .extracting(KeyChange::key)
         .containsExactly(KeyChange.Key.CA, KeyChange.Key.SERVICE_ACCOUNT);
   }
@@ -117,6 +118,6 @@ class NodeKeysTest {
 
   private static BackupInfo backup(String time, Map<String, String> fingerprints) {
     var backup = new ProvenBackup("name", time, "cp-1", 1, 1, 1, "", 1, 1, 1, 1);
-    return new BackupInfo(backup, "cp-1", "", "", "", fingerprints, "", false);
+    return new BackupInfo(backup, "cp-1", "", "", "", fingerprints, "", false, false);
   }
 }

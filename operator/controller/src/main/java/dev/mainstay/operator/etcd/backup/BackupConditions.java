@@ -167,7 +167,23 @@ public record BackupConditions(
             why ->
                 new ConditionResult(
                     ConditionStatus.FALSE, EtcdReason.OFFSITE_FAILED, why + " " + newest))
-        .orElse(new ConditionResult(ConditionStatus.TRUE, reason, newest + nodeProblem(status)));
+        .orElse(
+            new ConditionResult(
+                ConditionStatus.TRUE, reason, newest + limit(plan) + nodeProblem(status)));
+  }
+
+  /** No warning, because on a small disk this is the normal state. */
+  private static String limit(BackupPlanner plan) {
+    List<String> nodes =
+        plan.status().nodes().stream()
+            .filter(node -> Boolean.TRUE.equals(node.historyLimited()))
+            .map(NodeBackups::name)
+            .toList();
+    return nodes.isEmpty()
+        ? ""
+        : (" On %s, the history is limited to %d %% of the disk. To keep more, raise"
+                + " spec.backup.maxDiskPercent, or give the backups a disk of their own.")
+            .formatted(Excerpt.cut(String.join(", ", nodes), 253), plan.maxDiskPercent());
   }
 
   private static Optional<String> offsiteProblem(BackupPlanner plan) {

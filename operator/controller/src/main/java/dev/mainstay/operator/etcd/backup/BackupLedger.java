@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.api.v1alpha1.BackupStatus.Comparison;
 import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
+import dev.mainstay.api.v1alpha1.BackupStatus.Keys;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.operator.etcd.backup.Outcome.Problem;
@@ -123,7 +124,9 @@ public final class BackupLedger {
             image,
             old.problemDetails(),
             old.clusterId(),
-            old.oldData());
+            old.oldData(),
+            old.historyLimited(),
+            old.keys());
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -159,7 +162,20 @@ public final class BackupLedger {
         .findFirst()
         .orElse(
             new NodeBackups(
-                task.node(), time, null, 0, null, null, null, null, null, null, null, null));
+                task.node(),
+                time,
+                null,
+                0,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null));
   }
 
   private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {
@@ -198,7 +214,17 @@ public final class BackupLedger {
         before.unusableImage(),
         found.details(),
         task.joined() ? task.order().clusterId() : null,
-        taken != null && listed && task.joined() ? taken.oldData() : before.oldData());
+        taken != null && listed && task.joined() ? taken.oldData() : before.oldData(),
+        (taken != null && listed)
+            ? (taken.historyLimited() ? Boolean.TRUE : null)
+            : before.historyLimited(),
+        keys(before.keys(), taken == null ? null : taken.keysDigest(), outcome.time()));
+  }
+
+  private static @Nullable Keys keys(@Nullable Keys before, @Nullable String digest, String time) {
+    return digest == null || (before != null && before.digest().equals(digest))
+        ? before
+        : new Keys(digest, before == null ? null : time);
   }
 
   private static Optional<Backup> proven(Outcome outcome) {

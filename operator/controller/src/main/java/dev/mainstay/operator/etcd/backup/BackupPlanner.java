@@ -10,6 +10,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.KeyHash;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -20,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the next pod. One runs at a time: a backup that is due, else a look at a node that was
  * not checked since a restore, else an upload that is missing, else a look at a node whose script
- * and tools were not checked within the interval. Beside a slow upload, the pods send nothing.
+ * and tools were not checked within two intervals. Beside a slow upload, the pods send nothing.
  *
  * @param request value of the annotation that asks for a backup; null if there is none
+ * @param secret of the off-site store; null if there is none
  */
 public record BackupPlanner(
     String topology,
@@ -33,6 +35,7 @@ public record BackupPlanner(
     @Nullable String request,
     ClusterState cluster,
     ExtraBackup extra,
+    @Nullable StoreVersion secret,
     Instant now) {
 
   /** Between the starts of two backups, however often the annotation changes. */
@@ -40,6 +43,8 @@ public record BackupPlanner(
 
   /** With a voter missing, a busy follower delays every write. */
   static final Duration WITH_VOTER_MISSING = Duration.ofHours(1);
+
+  private static final int MAX_DISK_PERCENT = 10;
 
   private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
   private static final Duration POD_START = Duration.ofSeconds(30);
@@ -67,7 +72,7 @@ public record BackupPlanner(
   }
 
   private Optional<Task> backup() {
-    boolean wanted = due() || (requested() && sinceAttempt(LEAST_GAP));
+    boolean wanted = due() || ((requested() || keysChanged()) && sinceAttempt(LEAST_GAP));
     if (cluster.obstacle() != null || !(wanted || comparisonDue())) {
       return Optional.empty();
     }
@@ -84,10 +89,10 @@ public record BackupPlanner(
             .map(h -> new KeyHash(h.etcdVersion(), h.revision(), h.compactRevision(), h.value()))
             .orElse(null);
     var snapshot = new BackupOrder.Snapshot(source.member(), source.url(), witness.url(), before);
-    String secret = store().orElse(null);
+    String store = store().orElse(null);
     return new Task(
-        order(node, snapshot, secret != null),
-        secret,
+        order(node, snapshot, store != null),
+        store,
         request,
         comparing,
         source.databaseBytes(),
@@ -120,6 +125,25 @@ public record BackupPlanner(
         || (Times.passed(last.time(), interval, now)
             && sinceAttempt(FIRST_RETRY)
             && !Times.past(last.time(), now).equals(Instant.EPOCH));
+  }
+
+  /** Whether a pod has seen another key since the last attempt. */
+  private boolean keysChanged() {
+    return !cluster.voterMissing()
+        && status.nodes().stream()
+            .flatMap(node -> Stream.ofNullable(node.keys()))
+            .map(keys -> Times.past(keys.changedTime(), now))
+            .anyMatch(
+                changed ->
+                    status.nodes().stream()
+                        .allMatch(n -> Times.past(n.attemptTime(), now).isBefore(changed)));
+  }
+
+  /** Whether the Secret was written after this time, or in the same second. */
+  private boolean secretWrittenSince(String time) {
+    return secret != null
+        && !Times.past(secret.time(), now).isBefore(Times.past(time, now))
+        && Times.passed(time, LEAST_GAP, now);
   }
 
   private boolean noReadyNodeHasABackup() {
@@ -165,14 +189,15 @@ public record BackupPlanner(
     boolean due =
         failure == null
             ? sent == null || !sent.name().equals(last.name())
-            : Times.passed(failure.time(), retry(failure.count()), now);
+            : Times.passed(failure.time(), retry(failure.count()), now)
+                || secretWrittenSince(failure.time());
     return store()
         .filter(_ -> due)
         .map(
-            secret ->
+            store ->
                 new Task(
                     order(last.node(), null, true),
-                    secret,
+                    store,
                     null,
                     false,
                     last.bytes(),
@@ -186,6 +211,8 @@ public record BackupPlanner(
             node ->
                 known(node)
                     .filter(n -> !Times.passed(n.checkedTime(), betweenVisits(n), now))
+                    // Each node has to know the newest Secret before a restore can roll it back.
+                    .filter(n -> !secretWrittenSince(n.checkedTime()))
                     .isEmpty())
         .findFirst()
         .map(this::visit);
@@ -216,9 +243,10 @@ public record BackupPlanner(
     return !stacked || cluster.sources().stream().anyMatch(source -> node.equals(source.node()));
   }
 
+  /** Two followers take turns, so only the leader's node needs a pod for this. */
   private Duration betweenVisits(NodeBackups node) {
     return NodeProblem.of(node).failure() == null
-        ? interval()
+        ? interval().multipliedBy(2)
         : shorter(interval(), FIRST_RETRY.multipliedBy(5));
   }
 
@@ -238,7 +266,13 @@ public record BackupPlanner(
         status.nodes().stream()
             .flatMap(n -> Stream.ofNullable(n.provenTools()))
             .distinct()
-            .toList());
+            .toList(),
+        maxDiskPercent(),
+        secret);
+  }
+
+  int maxDiskPercent() {
+    return Objects.requireNonNullElse(spec.maxDiskPercent(), MAX_DISK_PERCENT);
   }
 
   private Optional<Hash> hash() {

@@ -20,6 +20,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -54,6 +55,13 @@ public record BackupPod(
   private static final String COPY = "mainstay-copy-programs";
   private static final String CERTIFICATES = "/certificates";
 
+  /** The cache is from operator/images/train-backup.sh. An image may lack it. */
+  private static final String OPTIONS =
+      "-XX:+UseSerialGC -Xmx128m -XX:-UsePerfData -XX:AOTCache=/app/backup/mainstay-backup.aot -Xlog:aot=off";
+
+  /** C2 costs more than it saves, except for encryption, which it makes a hundred times faster. */
+  private static final String WITHOUT_C2 = " -XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3";
+
   /** The JDK connects only to the first address of a name, and by default that is an IPv4 one. */
   private static final String SYSTEM_ORDER = " -Djava.net.preferIPv6Addresses=system";
 
@@ -73,8 +81,6 @@ public record BackupPod(
         new PodSpecBuilder()
             .withNodeName(task.node())
             .withRestartPolicy("Never")
-            // Under disk pressure the kubelet admits only critical pods, and this one frees space.
-            .withPriorityClassName("system-cluster-critical")
             .withActiveDeadlineSeconds(task.limit().toSeconds())
             .withTerminationGracePeriodSeconds(2L)
             .withHostNetwork(true)
@@ -115,6 +121,11 @@ public record BackupPod(
     Operand.setSeLinuxType(pod, settings.seLinuxType());
     ContainerBuilder take = take(topology, spec, task);
     credentials(pod, take, spec);
+    if (spec.external() == null) {
+      String keptKeys = BackupSettings.keptKeys(topology.getName(), spec);
+      pod.addToVolumes(hostPath("kept-keys", keptKeys, "DirectoryOrCreate"));
+      take.addToVolumeMounts(writable("kept-keys", PodLayout.KEPT_KEYS));
+    }
     if (data != null) {
       pod.addToVolumes(hostPath("data", data.volume(), "Directory"));
       take.addToVolumeMounts(Operand.readOnly("data", PodLayout.DATA_ROOT + data.volume()))
@@ -144,11 +155,16 @@ public record BackupPod(
         .build();
   }
 
+  /** A request may not fit beside those of the workloads. Left out, it would equal the limit. */
+  private static ResourceRequirements memoryLimit(long mebibytes) {
+    return Operand.resources("0", "0", mebibytes + "Mi");
+  }
+
   private static Container copier(String name, String image, String... command) {
     return Operand.container(name, image)
         .withCommand(command)
         .withSecurityContext(Operand.user(0).build())
-        .withResources(Operand.resources("10m", "16Mi", "320Mi"))
+        .withResources(memoryLimit(320))
         .withVolumeMounts(writable("programs", PodLayout.PROGRAMS))
         .build();
   }
@@ -159,8 +175,7 @@ public record BackupPod(
     return program(TAKE, task)
         .addToEnv(Operand.env(PodLayout.HOST_PATH, settings.folder(topology.getName(), spec)))
         .withSecurityContext((anyOwner ? Operand.user(0, "DAC_OVERRIDE") : Operand.user(0)).build())
-        // A small request: a kubelet refuses a pod whose request does not fit beside the others.
-        .withResources(Operand.resources("50m", "128Mi", (768 + megabytes) + "Mi"))
+        .withResources(memoryLimit(768 + megabytes))
         .withVolumeMounts(
             Operand.readOnly("programs", PodLayout.PROGRAMS),
             writable("scratch", PodLayout.SCRATCH),
@@ -208,7 +223,7 @@ public record BackupPod(
         .addToContainers(
             program(SEND, task)
                 .withSecurityContext(Operand.user(NOBODY).build())
-                .withResources(Operand.resources("50m", "128Mi", "384Mi"))
+                .withResources(memoryLimit(384))
                 .withVolumeMounts(
                     Operand.readOnly("outbox", PodLayout.OUTBOX),
                     Operand.readOnly("store", PodLayout.STORE))
@@ -219,8 +234,9 @@ public record BackupPod(
     return Operand.container(name, settings.image())
         .withCommand(
             JavaCommand.of(
-                // Not the operator's options: encryption is a hundred times slower without C2.
-                "-XX:+UseSerialGC -Xmx128m -XX:-UsePerfData" + (ipv6Only ? SYSTEM_ORDER : ""),
+                OPTIONS
+                    + (task.secret() == null ? WITHOUT_C2 : "")
+                    + (ipv6Only ? SYSTEM_ORDER : ""),
                 "-cp",
                 "/app/backup/mainstay-backup.jar",
                 "dev.mainstay.operator.backup.runtime.BackupMain",

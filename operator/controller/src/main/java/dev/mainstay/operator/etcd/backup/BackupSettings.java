@@ -40,9 +40,25 @@ public record BackupSettings(
 
   /** Each etcd has a folder of its own, because a folder keeps only its newest backups. */
   public String folder(String topology, EtcdTopologySpec spec) {
+    return hostPath + subfolder(topology, spec);
+  }
+
+  /** Where a node keeps the encryption configurations of the backups in {@link #folder}. */
+  static String keptKeys(String topology, EtcdTopologySpec spec) {
+    return "/etc/kubernetes/mainstay-keys" + subfolder(topology, spec);
+  }
+
+  private static String subfolder(String topology, EtcdTopologySpec spec) {
     return spec.external() == null && spec.stacked().clientPort() == USUAL_PORT
-        ? hostPath
-        : hostPath + "/other/" + topology;
+        ? ""
+        : "/other/" + topology;
+  }
+
+  /** The image to use if a member's own cannot restore, as that of kubeadm 1.34.0 and 1.34.1. */
+  public Optional<String> replacementOf(String image) {
+    return Optional.of(
+            etcdImage.isEmpty() ? image.replaceFirst(":3\\.6\\.4-0(@.*)?$", ":3.6.5-0") : etcdImage)
+        .filter(other -> !other.equals(image));
   }
 
   /** The Secret of the off-site store; empty if there is none, or the chart does not allow it. */

@@ -8,10 +8,14 @@ import dev.mainstay.operator.status.Layout;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each fault gives a condition with its cause, and the newest proven backup goes on counting. */
 class BackupFaultsTest {
@@ -162,7 +166,40 @@ class BackupFaultsTest {
   }
 
   @Test
+  void podNeedsNoRoomAndCannotEvictAnother() {
+    // When
+    cluster.withStore("bucket").step();
+
+    // Then
+    var pod = cluster.pods.pod.getSpec();
+    assertThat(pod.getPriorityClassName()).isNull();
+    assertThat(Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream()))
+        .hasSize(4)
+        .allSatisfy(
+            container ->
+                assertThat(container.getResources().getRequests())
+                    .isEqualTo(Map.of("cpu", new Quantity("0"), "memory", new Quantity("0"))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "@sha256:0123"})
+  void imageOfKubeadm134IsReplacedUnasked(String digest) {
+    // Given
+    cluster.pods.etcdImage = "mirror.example.com:5000/etcd:3.6.4-0" + digest;
+    cluster.pods.imagesWithoutEtcdutl = List.of(cluster.pods.etcdImage);
+
+    // When, Then
+    assertThat(cluster.minutes(2).condition("BackupCurrent")).startsWith("True");
+    assertThat(cluster.warnings).isEmpty();
+    assertThat(FakeBackupPods.image(cluster.pods.created.getLast()))
+        .isEqualTo("mirror.example.com:5000/etcd:3.6.5-0");
+  }
+
+  @Test
   void podIsAdmittedUnderDiskPressure() {
+    // Given
+    cluster.pods.underPressure = true;
+
     // When
     cluster.step();
 

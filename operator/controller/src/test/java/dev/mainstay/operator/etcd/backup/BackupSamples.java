@@ -40,16 +40,18 @@ public final class BackupSamples {
     ProvenBackup backup = proven(node, time);
     var order =
         new BackupOrder(
-            "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of());
+            "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of(), 0, null);
     var outcome =
         new Outcome(
             new Task(order, "bucket", null, false, 0, false, false),
             backup.time(),
-            new TakeResult(null, backup, 1, null, null, null, null, null, false, false, null, null),
+            new TakeResult(
+                null, backup, 1, null, null, null, null, null, false, false, null, null, false,
+                null),
             new SendResult(backup.name(), 300, null),
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);
     return BackupLedger.current(
-        status, new BackupSpec(15, 8, null, null), List.of(), "bucket", null, null, time);
+        status, new BackupSpec(15, 8, null, null, null), List.of(), "bucket", null, null, time);
   }
 }

@@ -92,7 +92,7 @@ class BackupScheduleTest {
   @Test
   void podsLearnWhatToKeepAndWhichToolsAreProven() {
     // Given
-    cluster.spec = new BackupSpec(15, 8, null, 7);
+    cluster.spec = new BackupSpec(15, 8, null, 7, null);
     cluster.step();
     cluster.step();
     String first = cluster.status().last().time();

@@ -23,7 +23,7 @@ class BackupUpgradeTest {
 
   @BeforeEach
   void withoutKeepDays() {
-    cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite(), null);
+    cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite(), null, null);
     cluster.schema =
         OlderSchema.without(
             "oldestTime",
@@ -77,6 +77,7 @@ class BackupUpgradeTest {
   @Test
   void backupsGoOnWhereCriticalPodsAreRefused() {
     // Given
+    cluster.pods.underPressure = true;
     cluster.pods.refusesPriority = true;
 
     // When, Then

@@ -18,7 +18,7 @@ class ChangedKeysTest {
 
   @BeforeEach
   void encryptionChangesOnTheLeaderWhichTakesNoBackups() {
-    cluster.spec = new BackupSpec(15, 8, null, null);
+    cluster.spec = new BackupSpec(15, 8, null, null, null);
     cluster.minutes(3);
     report("cp-1", change(KeyChange.Key.ENCRYPTION, 3, 2, 5));
   }
@@ -86,7 +86,7 @@ class ChangedKeysTest {
     cluster.pods.refusal = refusal;
 
     // When
-    cluster.minutes(16);
+    cluster.minutes(31);
 
     // Then
     assertThat(cluster.condition("BackupRestorable")).contains("On cp-1: 3 backups");
@@ -104,7 +104,20 @@ class ChangedKeysTest {
     assertThat(
             NodeProblem.of(
                 new NodeBackups(
-                    "cp-1", "", null, 1, null, problem.text(), null, null, null, null, null, null)))
+                    "cp-1",
+                    "",
+                    null,
+                    1,
+                    null,
+                    problem.text(),
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null)))
         .isEqualTo(problem);
     assertThat(
             NodeProblem.of(
@@ -120,6 +133,8 @@ class ChangedKeysTest {
                     null,
                     problem.details(),
                     null,
+                    null,
+                    null,
                     null)))
         .isEqualTo(problem);
     assertThat(problem.text())
@@ -130,7 +145,7 @@ class ChangedKeysTest {
 
   private void report(String node, KeyChange... changes) {
     cluster.pods.keyChanges.put(node, List.of(changes));
-    cluster.minutes(16);
+    cluster.minutes(31);
   }
 
   private static KeyChange change(KeyChange.Key key, int backups, int fromDay, int toDay) {

@@ -9,6 +9,7 @@ import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.KeyHash;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import dev.mainstay.operator.protocol.backup.SendResult;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
@@ -36,6 +37,11 @@ public final class FakeBackupPods implements BackupPods {
   boolean refusesDeletion;
   boolean refusesPriority;
   boolean refusesData;
+  boolean underPressure;
+  @Nullable String etcdImage;
+  @Nullable StoreVersion secret;
+  List<String> limitedNodes = List.of();
+  final Map<String, String> keyDigests = new HashMap<>();
   final Map<String, String> oldData = new HashMap<>();
   List<String> fullNodes = List.of();
   List<String> shortenedNodes = List.of();
@@ -111,7 +117,9 @@ public final class FakeBackupPods implements BackupPods {
             cannotRestore,
             shortenedNodes.contains(task.node()),
             keyChanges.getOrDefault(task.node(), List.of()),
-            mountsData(running) ? oldData.get(task.node()) : null);
+            mountsData(running) ? oldData.get(task.node()) : null,
+            limitedNodes.contains(task.node()),
+            keyDigests.get(task.node()));
     outboxes.put(running.getMetadata().getName(), newest);
     running.setStatus(
         new PodStatusBuilder()
@@ -183,7 +191,20 @@ public final class FakeBackupPods implements BackupPods {
   public Optional<EtcdPod> etcdPod(String node) {
     return withoutStaticPod.contains(node)
         ? Optional.empty()
-        : Optional.of(new EtcdPod("etcd:" + node, new EtcdPod.Data("/data", "/data/etcd")));
+        : Optional.of(
+            new EtcdPod(
+                Objects.requireNonNullElse(etcdImage, "etcd:" + node),
+                new EtcdPod.Data("/data", "/data/etcd")));
+  }
+
+  @Override
+  public boolean underPressure(String node) {
+    return underPressure;
+  }
+
+  @Override
+  public Optional<StoreVersion> store(String name) {
+    return Optional.ofNullable(secret);
   }
 
   private void put(String name, @Nullable Pod value) {

@@ -55,7 +55,7 @@ class OldDataTest {
     // When
     List<Warning> warned = cluster.minutes(20).stored.warnings();
     cluster.pods.oldData.clear();
-    cluster.minutes(16);
+    cluster.minutes(31);
 
     // Then
     assertThat(warned).extracting(Warning::subject).containsExactly("cp-1, cp-3");
@@ -87,7 +87,7 @@ class OldDataTest {
     cluster.pods.created.clear();
 
     // When
-    cluster.minutes(16);
+    cluster.minutes(31);
 
     // Then
     assertThat(cluster.pods.created)

@@ -14,7 +14,7 @@ class ShortenedHistoryTest {
 
   @BeforeEach
   void withTheFieldsOfEveryReleasedCrd() {
-    cluster.spec = new BackupSpec(15, 8, null, null);
+    cluster.spec = new BackupSpec(15, 8, null, null, null);
     cluster.pods.shortenedNodes = List.of("cp-2");
   }
 
@@ -31,7 +31,7 @@ class ShortenedHistoryTest {
     assertThat(cluster.warnings).containsExactly("HistoryShortened");
     assertThat(metric()).isOne();
     cluster.pods.shortenedNodes = List.of();
-    assertThat(cluster.minutes(16).condition("BackupCurrent")).startsWith("True Succeeded");
+    assertThat(cluster.minutes(31).condition("BackupCurrent")).startsWith("True Succeeded");
     assertThat(metric()).isZero();
   }
 

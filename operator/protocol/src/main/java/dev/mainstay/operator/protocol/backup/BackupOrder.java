@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param keepDays for which older backups stay too; 0 if none do
  * @param requested whether somebody has asked for this backup
  * @param provenTools checksums of the tools that have restored a backup on some node
+ * @param maxDiskPercent of a shared disk, at which the history stops growing; 0 for no limit
+ * @param store null if there is no off-site Secret
  */
 public record BackupOrder(
     String topology,
@@ -30,7 +32,9 @@ public record BackupOrder(
     boolean keys,
     int keepDays,
     boolean requested,
-    List<String> provenTools) {
+    List<String> provenTools,
+    int maxDiskPercent,
+    @Nullable StoreVersion store) {
 
   public BackupOrder {
     // The order of an older operator has none.

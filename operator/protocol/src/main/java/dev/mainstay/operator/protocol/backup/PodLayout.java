@@ -41,5 +41,8 @@ public final class PodLayout {
    */
   public static final String STORE = "/store";
 
+  /** The encryption configurations that the backups need. Only with a stacked etcd. */
+  public static final String KEPT_KEYS = "/kept-keys";
+
   private PodLayout() {}
 }

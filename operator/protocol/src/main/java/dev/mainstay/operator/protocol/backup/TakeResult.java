@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param keyChanges at most one for each key; null if the pod could not tell
  * @param oldData the node's path of the oldest data that the restore script has set aside; null if
  *     there is none, or the pod could not tell
+ * @param historyLimited whether the node lacks backups because of its limit on a shared disk
+ * @param keysDigest changes with the node's key files; null if the pod could not tell
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -32,4 +34,6 @@ public record TakeResult(
     boolean cannotRestore,
     boolean historyShortened,
     @Nullable List<KeyChange> keyChanges,
-    @Nullable String oldData) {}
+    @Nullable String oldData,
+    boolean historyLimited,
+    @Nullable String keysDigest) {}

@@ -24,6 +24,7 @@ public final class RestoreScript {
       List.of(
           "01-basics.sh",
           "02-backups.sh",
+          "02-keys.sh",
           "03-members.sh",
           "04-etcd.sh",
           "05-manifests.sh",

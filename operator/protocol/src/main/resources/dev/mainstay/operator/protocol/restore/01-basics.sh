@@ -59,13 +59,14 @@ To recover deleted objects while the cluster is running (neither command changes
   read NAME|PATH -- ARGUMENTS   Run kubectl against a backup, such as: get secrets -n shop
   export NAME|PATH NAMESPACE    Write a namespace's objects as files for "kubectl create". Needs jq.
       --output-dir DIRECTORY    A new directory for them, by default ./NAMESPACE-NAME.
-  --encryption-config FILE      For both: decrypt with this configuration instead of the node's.
+  --encryption-config FILE      For both: decrypt with this configuration instead of the one that the node has kept.
 
 Options of now and rebuild:
   --yes               Do not ask for the cluster's name.
   --dry-run           Only check.
   --after=TIME|none   Refuse unless this node's data stems from the restore of that time, or from none.
   --gone=ADDRESS      Do not check this former member: another machine has its address.
+  --ignore-missing-keys   Restore a backup although the API server lacks one of its encryption keys.
 
 Variables:
   KUBERNETES_DIR      kubeadm's directory, if it is not /etc/kubernetes.

@@ -178,8 +178,6 @@ compare_fingerprints() {
     "The backup may be from another cluster."
   compare_fingerprint "$1" sa-sha256 "the service account key" "$KUBERNETES_DIR/pki/sa.pub" \
     "Stored tokens will be refused."
-  compare_fingerprint "$1" encryption-sha256 "the encryption configuration" \
-    "$(api_server_path "$(flag kube-apiserver encryption-provider-config)")" "Secrets are unreadable without the old key."
 }
 
 minor_version() { if [[ $1 =~ ^v?([0-9]+\.[0-9]+)\. ]]; then say "${BASH_REMATCH[1]}"; fi; }

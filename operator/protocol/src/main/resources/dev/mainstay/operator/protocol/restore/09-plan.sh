@@ -19,6 +19,7 @@ plan_kubeadm() {
     say "Choose the backup yourself: $doubt." ""
     name=NAME
   fi
+  [[ $name == NAME ]] || (ignore_keys=false keys_of_others=() && require_keys "$name") || true
   say "From a backup:"
   print_steps "$1" stop "Restore the backup" "now $name"
   if [[ -f $data/member/snap/db ]]; then

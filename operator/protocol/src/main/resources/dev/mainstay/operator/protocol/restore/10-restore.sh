@@ -41,14 +41,16 @@ command_stop() {
     "To start them again as they were, run: $SELF start"
 }
 
-# Sets $named, $ask, $dry_run, $after and $gone.
+# Sets $named, $ask, $dry_run, $after, $gone, $ignore_keys and $keys_of_others.
 read_options() {
   local argument
-  named='' ask=true dry_run=false after=''
+  named='' ask=true dry_run=false after='' ignore_keys=false keys_of_others=()
   for argument; do
     case $argument in
       --yes) ask=false ;;
       --dry-run) dry_run=true ;;
+      --ignore-missing-keys) ignore_keys=true ;;
+      --keys-of=?*=*) keys_of_others+=("${argument#*=}") ;;
       --after=?*) after=${argument#*=} ;;
       --gone=*) gone+=" $(host_of "${argument#*=}:")" ;;
       -*) fail "unknown option $argument." "See: $SELF help" ;;
@@ -110,6 +112,7 @@ swap_in_backup() {
   say "Checking $backup ..."
   verify_backup "$backup"
   compare_fingerprints "$backup"
+  require_keys "$backup"
   compare_versions "$backup"
   if is_from_future "$backup"; then warn "$backup is dated in the future, so its age is unknown."; fi
   require_room "$(info "$backup" bytes)"

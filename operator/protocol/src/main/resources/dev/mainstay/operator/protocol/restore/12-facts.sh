@@ -34,6 +34,7 @@ command_facts() {
     "members=$(other_members '' | awk '!seen[$2]++ { printf "%s=%s ", $1, $2 }')" \
     "unfinished=$(unfinished_command)" "began=$(time_of_stamp "$(journal stamp)")" \
     "restoring=$(journal_folder)/$(journal backup).db" "newer=$(newer_elsewhere "$(newest_backup)")"
+  say "keys=$(keys_in "$(present_config)")"
   fact stopped is_stopped
   fact recent journal_is_recent
   fact placed swapped_in

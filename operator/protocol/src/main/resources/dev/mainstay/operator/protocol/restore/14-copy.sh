@@ -84,19 +84,15 @@ await_copy() {
 
 # Writes the configuration for the copy, with the host's paths of KMS sockets.
 prepare_encryption() {
-  local file=$encryption_config own=$COPY_RUN/encryption rest text='' socket endpoint='unix://(/[^"]+)'
-  if [[ -z $file ]]; then
-    file=$(flag kube-apiserver encryption-provider-config)
-    [[ -z $file ]] || file=$(api_server_path "$file")
-    compare_fingerprint "$backup" encryption-sha256 "the encryption configuration" "$file" "$OLD_KEY_REMEDY"
-  fi
+  local config=$encryption_config own=$COPY_RUN/encryption rest text='' socket endpoint='unix://(/[^"]+)'
+  [[ -n $config ]] || choose_config
   rest=''
-  [[ -z $file ]] || rest=$(convert "$file" json) ||
-    fail "cannot read the encryption configuration $file." "Name the file with --encryption-config FILE."
+  [[ -z $config ]] || rest=$(convert "$config" json) ||
+    fail "cannot read the encryption configuration $config." "Name the file with --encryption-config FILE."
   while [[ $rest =~ $endpoint ]]; do
     socket=${BASH_REMATCH[1]}
     text+=${rest%%"unix://$socket"*} rest=${rest#*"unix://$socket"}
-    [[ $socket != /@* ]] || fail "$file names the abstract socket ${socket#/}, which the isolated copy cannot reach." \
+    [[ $socket != /@* ]] || fail "$config names the abstract socket ${socket#/}, which the isolated copy cannot reach." \
       "Let the KMS plugin listen on a file too, and name that in a copy of the configuration: --encryption-config FILE"
     socket=$(api_server_path "$socket")
     [[ -S $socket ]] || warn "the KMS plugin's socket $socket is missing, so what it has encrypted is unreadable."

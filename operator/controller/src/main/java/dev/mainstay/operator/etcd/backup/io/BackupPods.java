@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.backup.io;
 
 import dev.mainstay.operator.etcd.backup.EtcdPod;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;
 
@@ -16,4 +17,10 @@ public interface BackupPods {
 
   /** The static pod of etcd on a node; empty if there is none. */
   Optional<EtcdPod> etcdPod(String node);
+
+  /** Whether the node's kubelet admits only critical pods. */
+  boolean underPressure(String node);
+
+  /** The off-site Secret; empty if it is missing, or the operator may not read it. */
+  Optional<StoreVersion> store(String secret);
 }

@@ -15,11 +15,13 @@ import dev.mainstay.operator.etcd.backup.Outcome;
 import dev.mainstay.operator.etcd.backup.PodReader;
 import dev.mainstay.operator.etcd.backup.Task;
 import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +42,7 @@ final class BackupRound {
   private final BackupSettings allowed;
   private final ClusterState cluster;
   private final Instant now;
+  private final @Nullable StoreVersion secret;
   private final List<Pod> ended = new ArrayList<>();
   private BackupStatus status;
   private ExtraBackup extra;
@@ -68,6 +71,7 @@ final class BackupRound {
     this.cluster = cluster;
     this.extra = extra;
     this.status = status;
+    this.secret = allowed.store(spec).flatMap(backups.pods()::store).orElse(null);
   }
 
   /** Reads the pods, and starts the next one if none is at work on a node. */
@@ -119,6 +123,7 @@ final class BackupRound {
         beingAnswered ? null : request(),
         cluster,
         extra,
+        secret,
         now);
   }
 
@@ -183,19 +188,21 @@ final class BackupRound {
     }
   }
 
-  /** Returns whether the pod's task is to be repeated at once with the chart's image. */
+  /** Returns whether the pod's task is to be repeated at once with another image. */
   private boolean switchImage(Pod pod, Task task) {
     String image = reader.unusableImage(pod).orElse(null);
     if (image == null || image.equals(allowed.etcdImage())) {
       return false;
     }
     status = BackupLedger.withUnusableImage(status, task, created(pod), image);
-    return !allowed.etcdImage().isEmpty();
+    return allowed.replacementOf(image).isPresent();
   }
 
-  private boolean isReplaced(String image) {
-    return !allowed.etcdImage().isEmpty()
-        && status.nodes().stream().anyMatch(node -> image.equals(node.unusableImage()));
+  private String usable(String image) {
+    return allowed
+        .replacementOf(image)
+        .filter(_ -> status.nodes().stream().anyMatch(node -> image.equals(node.unusableImage())))
+        .orElse(image);
   }
 
   private static String created(Pod pod) {
@@ -220,8 +227,7 @@ final class BackupRound {
   private Optional<String> create(Task task) {
     Optional<EtcdPod> etcd =
         task.order().stacked() ? backups.pods().etcdPod(task.node()) : Optional.empty();
-    String image =
-        etcd.map(EtcdPod::image).filter(own -> !isReplaced(own)).orElse(allowed.etcdImage());
+    String image = etcd.map(EtcdPod::image).map(this::usable).orElse(allowed.etcdImage());
     if (image.isEmpty()) {
       return Optional.of(
           ("there is no static pod etcd-%s in kube-system, so etcd's image is not known. If etcd"
@@ -249,12 +255,20 @@ final class BackupRound {
     if (uploading != null) {
       pod.getMetadata().setName(BackupPod.localName(topology.getMetadata()));
     }
-    Optional<String> refusal = backups.pods().create(pod);
-    if (refusal.isPresent()) {
-      // A quota or a policy may forbid the priority class, which only a full disk needs.
-      pod.getSpec().setPriorityClassName(null);
-      refusal = backups.pods().create(pod);
+    // Under disk pressure the kubelet admits only critical pods, and this one frees space. At other
+    // times it would evict a pod for a critical one, on a node that has its most pods.
+    if (backups.pods().underPressure(task.node())) {
+      Pod critical =
+          new PodBuilder(pod)
+              .editSpec()
+              .withPriorityClassName("system-cluster-critical")
+              .endSpec()
+              .build();
+      // A quota or a policy may forbid the class.
+      if (backups.pods().create(critical).isEmpty()) {
+        return Optional.empty();
+      }
     }
-    return refusal.map(why -> "the API server rejected the pod: " + why);
+    return backups.pods().create(pod).map(why -> "the API server rejected the pod: " + why);
   }
 }

@@ -1,10 +1,15 @@
 package dev.mainstay.operator.etcd.backup.io;
 
 import dev.mainstay.operator.etcd.backup.EtcdPod;
+import dev.mainstay.operator.etcd.backup.StoreSecret;
 import dev.mainstay.operator.kube.Creation;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@link BackupPods} in the operator's namespace. */
 public record KubeBackupPods(KubernetesClient client, String namespace) implements BackupPods {
@@ -30,5 +35,27 @@ public record KubeBackupPods(KubernetesClient client, String namespace) implemen
     return Optional.ofNullable(
             client.pods().inNamespace("kube-system").withName("etcd-" + node).get())
         .flatMap(pod -> EtcdPod.of(pod, node));
+  }
+
+  @Override
+  public boolean underPressure(String node) {
+    return Stream.ofNullable(client.nodes().withName(node).get())
+        .flatMap(found -> Stream.ofNullable(found.getStatus()))
+        .flatMap(status -> status.getConditions().stream())
+        .anyMatch(c -> c.getType().endsWith("Pressure") && c.getStatus().equals("True"));
+  }
+
+  @Override
+  public Optional<StoreVersion> store(String secret) {
+    try {
+      return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(secret).get())
+          .map(StoreSecret::version);
+    } catch (KubernetesClientException e) {
+      // Backups go on where the user manages RBAC, and has not added this permission yet.
+      if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 }
