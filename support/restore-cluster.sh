@@ -5,7 +5,7 @@
 set -o pipefail
 export LC_ALL=C
 
-readonly FACTS_FORMAT=1
+readonly FACTS_FORMAT=2
 # In seconds. The limit of a command is above the sum of the node's own.
 readonly ANSWER_LIMIT=120 QUORUM_LIMIT=120 BUSY_LIMIT=3600 COMMAND_LIMIT=3600
 # After these lines of "now" and of "rejoin", the next node can join.

@@ -532,6 +532,10 @@ spec:
                           description: Name of the node.
                           maxLength: 253
                           type: string
+                        newerSecret:
+                          description: "Time, resourceVersion and digests of a later off-site Secret than the present one, if the node knows one. A restore brings an earlier Secret back."
+                          maxLength: 1024
+                          type: string
                         newest:
                           description: The newest verified backup on the node.
                           properties:

@@ -18,7 +18,7 @@ ln -s /bin/false /programs/etcdutl
 
 export MAINSTAY_ORDER='{"topology": "main", "node": "cp-1", "stacked": true, "clusterId": "0000000000000001", "keep": 2,
   "members": [{"name": "cp-1", "url": "-"}], "snapshot": {"member": "cp-1", "url": "-", "witnessUrl": "-"},
-  "store": {"time": "2027-01-01T00:00:00Z", "targets": []}}'
+  "store": {"time": "2027-01-01T00:00:00Z", "revision": 1, "targets": []}}'
 take() {
   /opt/java/bin/java -XX:+UseSerialGC -Xmx128m "$@" -cp /app/backup/mainstay-backup.jar \
     dev.mainstay.operator.backup.runtime.BackupMain take

@@ -179,7 +179,12 @@ public record BackupStatus(
                   + " spec.backup.maxDiskPercent.")
           @Nullable Boolean historyLimited,
       @JsonPropertyDescription("The node's key files. A change starts a backup.")
-          @Nullable Keys keys) {}
+          @Nullable Keys keys,
+      @Size(max = 1024)
+          @JsonPropertyDescription(
+              "Time, resourceVersion and digests of a later off-site Secret than the present one, if"
+                  + " the node knows one. A restore brings an earlier Secret back.")
+          @Nullable String newerSecret) {}
 
   /** The CA, the service account key and the encryption configuration of a node. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

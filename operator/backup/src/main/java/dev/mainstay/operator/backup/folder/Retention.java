@@ -3,6 +3,7 @@ package dev.mainstay.operator.backup.folder;
 import static java.util.Comparator.comparing;
 import static java.util.Comparator.comparingLong;
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +57,22 @@ public record Retention(int keep, int keepDays, Instant now, List<StoredBackup> 
     return withoutNewest(Rank.SPARED, backups);
   }
 
-  /** What has to go, as far as anything may, so that the backups have at most {@code bytes}. */
-  public List<StoredBackup> beyond(long bytes, List<StoredBackup> oldestFirst) {
-    var newest = last(2, oldestFirst.stream().filter(b -> !isFuture(b.time(), now)).toList());
-    long excess = oldestFirst.stream().mapToLong(StoredBackup::bytes).sum() - bytes;
+  /**
+   * What has to go, as far as anything may, so that the backups do not grow beyond {@code limit}.
+   * That is no more than the {@code added} bytes, because a restore can bring a lower limit back.
+   */
+  public List<StoredBackup> beyond(long limit, long added, List<StoredBackup> oldestFirst) {
+    var spared =
+        new HashSet<>(last(2, oldestFirst.stream().filter(b -> !isFuture(b.time(), now)).toList()));
+    spared.addAll(
+        oldestFirst.stream()
+            .collect(toMap(StoredBackup::clusterId, b -> b, (_, later) -> later))
+            .values());
+    long excess =
+        Math.min(added, oldestFirst.stream().mapToLong(StoredBackup::bytes).sum() - limit);
     var result = new ArrayList<StoredBackup>();
     for (var backup : withoutNewest(Rank.RECENT, oldestFirst)) {
-      if (excess > 0 && backup.limitable() && backup.chosen() == null && !newest.contains(backup)) {
+      if (excess > 0 && backup.limitable() && backup.chosen() == null && !spared.contains(backup)) {
         result.add(backup);
         excess -= backup.bytes();
       }

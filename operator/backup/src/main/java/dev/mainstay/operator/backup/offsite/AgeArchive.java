@@ -92,7 +92,10 @@ final class AgeArchive {
     return Digests.hex(digest);
   }
 
-  /** The default level takes three times as long, and saves another sixth. */
+  /**
+   * The default level takes nearly twice as long, and saves only another eighth. zstd would halve
+   * the size, but tar needs a program for it that a machine may lack on the day of a restore.
+   */
   private static final class FastGzip extends GZIPOutputStream {
     FastGzip(OutputStream out) throws IOException {
       super(out, 1 << 16);

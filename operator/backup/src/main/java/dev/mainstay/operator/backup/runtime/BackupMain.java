@@ -69,6 +69,7 @@ public final class BackupMain {
           null,
           null,
           false,
+          null,
           null);
     }
   }

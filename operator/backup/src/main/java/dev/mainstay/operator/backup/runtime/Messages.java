@@ -42,7 +42,8 @@ final class Messages {
                 result.keyChanges(),
                 result.oldData(),
                 result.historyLimited(),
-                result.keysDigest()));
+                result.keysDigest(),
+                result.newerStore()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

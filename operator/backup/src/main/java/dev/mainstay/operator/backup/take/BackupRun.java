@@ -16,6 +16,7 @@ import dev.mainstay.operator.protocol.backup.BackupFailure.Cause;
 import dev.mainstay.operator.protocol.backup.BackupOrder;
 import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -75,9 +76,7 @@ public final class BackupRun {
           problem = installKit(true);
         }
       }
-      var space = new DiskSpaceCheck(pod, order, folder);
-      space.trimHistory();
-      space.limitHistory();
+      new DiskSpaceCheck(pod, order, folder).trimHistory();
       failure = problem != null ? problem : keyFailure;
     } catch (BackupException e) {
       failure = e.failure();
@@ -92,11 +91,8 @@ public final class BackupRun {
       pod.log().accept("Temporary files remain until the next run: " + e);
     }
     try {
+      memory.remember(order);
       kept.prune();
-      var store = order.store();
-      if (store != null) {
-        memory.remember(store, pod.clock().instant());
-      }
     } catch (IOException e) {
       failure = failure == null ? folderFailure(e) : failure;
     }
@@ -158,8 +154,10 @@ public final class BackupRun {
     var failure = earlier;
     List<ProvenBackup> proven = List.of();
     List<KeyChange> keyChanges = null;
+    StoreVersion newerStore = null;
     try {
       proven = folder.proven();
+      newerStore = memory.newerThan(order).orElse(null);
       keyChanges =
           order.stacked()
               ? keys.changesSince(folder.infos(), kept.fingerprints()).orElse(null)
@@ -184,19 +182,20 @@ public final class BackupRun {
         keyChanges,
         pod.folders().data().oldestSetAside(pod.log()).orElse(null),
         new LimitedBackups(pod.folders().backups()).any(),
-        keys.digest());
+        keys.digest(),
+        newerStore);
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {
     var folders = pod.folders();
     try {
       var store = order.store();
-      if (store != null && memory.isRolledBack(store, now)) {
+      if (store != null && memory.newerThan(order).filter(store::hasTargetDroppedBy).isPresent()) {
         return new BackupFailure(
             Cause.OFFSITE_FAILED,
             ("Nothing is uploaded: the off-site Secret is from %s, and its recipients or its"
                     + " bucket were replaced after that. A restore brings such a Secret back. Write it"
-                    + " again with the current values. See docs/backup.md#replace-the-age-key.")
+                    + " again with the current values, or annotate it if it is right. See docs/backup.md#replace-the-age-key.")
                 .formatted(store.time()));
       }
       pod.log().accept("Encrypting " + name);

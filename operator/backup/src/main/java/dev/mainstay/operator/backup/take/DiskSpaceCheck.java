@@ -60,7 +60,7 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
   }
 
   /** Keeps the history within its share of a disk that the kubelet or etcd use too. */
-  void limitHistory() throws IOException {
+  void limitHistory(long addedBytes) throws IOException {
     var disk = disk();
     boolean shared =
         Stream.concat(Stream.of(pod.folders().scratch()), pod.folders().data().path().stream())
@@ -68,7 +68,8 @@ record DiskSpaceCheck(Pod pod, BackupOrder order, BackupFolder folder) {
     long limit = disk.share(order.maxDiskPercent());
     var stored = folder.stored();
     var retention = retention();
-    var beyond = shared && limit > 0 ? retention.beyond(limit, stored) : List.<StoredBackup>of();
+    var beyond =
+        shared && limit > 0 ? retention.beyond(limit, addedBytes, stored) : List.<StoredBackup>of();
     limited().write(Stream.concat(retention.missed(stored).stream(), beyond.stream()).toList());
     beyond.forEach(
         b -> pod.log().accept("Deleting " + b.name() + ", because the history is at its limit"));

@@ -81,6 +81,7 @@ final class NewBackup {
           .accept("Kept " + slot.name() + " after comparing " + proof.keysCompared() + " keys");
       folder.prune(slot.name(), space.retention());
       space.unmarkIfReplaced(room, slot.name());
+      space.limitHistory(bytes);
       return proof;
     } catch (IOException e) {
       throw DiskSpaceCheck.explain(

@@ -67,6 +67,7 @@ final class NodeFixture {
         false,
         List.of(),
         0,
+        null,
         null);
   }
 

@@ -120,7 +120,7 @@ class SenderFaultsTest {
     var order =
         new BackupOrder(
             "main", "cp-1", true, "ab", List.of(), 2, snapshot, true, true, 0, false, List.of(), 0,
-            null);
+            null, null);
     SenderTest.assertStored(Sender.send(order, node.outbox, node.store, Clock.systemUTC()), backup);
     var proven = List.copyOf(store.objects.keySet());
     store.on(GET_BACKUP, FakeStore.xml(200, "the page of a proxy"));

@@ -44,6 +44,7 @@ class MissingKeysTest {
           secrets: a=1             | *.*: b=2 a=1 identity        |
           ''                       | secrets: a=1 identity        |
           secrets: a=1             | secrets: a=2                 | the aescbc key a for secrets
+          secrets: a=1             | secrets: a=2 a=1             | put the backup's before it
           secrets: a=1 identity    | secrets: a=1                 | the provider identity for secrets
           secrets: kms=vault       | secrets: kms=other           | the kms key vault for secrets
           *.apps: a=1              | secrets: a=1 identity        | the aescbc key a for *.apps
@@ -77,6 +78,7 @@ class MissingKeysTest {
     // When, Then
     assertThat(mock.run("now --yes").refused())
         .contains(kept.toString(), "On each control-plane node");
+    assertThat(mock.run("plan " + Cluster.BACKUP).refused()).contains(kept.toString());
     assertThat(mock.runs()).isTrue();
     assertThat(mock.current()).isEqualTo("original");
     assertThat(mock.run("now --yes --ignore-missing-keys --dry-run").succeeded())
@@ -84,6 +86,17 @@ class MissingKeysTest {
 
     // When the file is lost, Then
     Files.delete(kept);
+    assertThat(mock.run("now --yes --dry-run").succeeded())
+        .contains("has changed since the backup");
+  }
+
+  @Test
+  void changeBesideAKmsIsStillAWarning() throws Exception {
+    // Given
+    backupNeeds(mock, Cluster.BACKUP, "secrets: kms=vault");
+    apiServerHas(mock, "secrets: kms=vault");
+
+    // When, Then
     assertThat(mock.run("now --yes --dry-run").succeeded())
         .contains("has changed since the backup");
   }

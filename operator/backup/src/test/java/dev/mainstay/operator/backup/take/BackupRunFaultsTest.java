@@ -219,6 +219,7 @@ class BackupRunFaultsTest {
                 false,
                 List.of(),
                 0,
+                null,
                 null));
 
     // Then

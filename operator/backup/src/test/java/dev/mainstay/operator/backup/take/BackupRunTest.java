@@ -148,6 +148,7 @@ class BackupRunTest {
             false,
             List.of(),
             0,
+            null,
             null);
 
     // When
@@ -225,7 +226,7 @@ class BackupRunTest {
     var order =
         new BackupOrder(
             "main", "cp-1", false, "0", List.of(), 2, null, false, false, 0, false, List.of(), 0,
-            null);
+            null, null);
     node.take(order);
     var restore = node.backups.resolve("restore");
     var inode = Files.getAttribute(restore, "unix:ino");
@@ -241,7 +242,7 @@ class BackupRunTest {
         .isEqualTo(
             new TakeResult(
                 null, null, 0, null, null, null, null, null, false, false, List.of(), null, false,
-                null));
+                null, null));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

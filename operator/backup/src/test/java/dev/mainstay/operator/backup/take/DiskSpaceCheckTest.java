@@ -93,7 +93,7 @@ class DiskSpaceCheckTest {
     var order =
         new BackupOrder(
             "main", "cp-1", true, "ab", List.of(), 8, snapshot, false, false, keepDays, false,
-            List.of(), 0, null);
+            List.of(), 0, null, null);
     return new DiskSpaceCheck(pod, order, new BackupFolder(path));
   }
 

@@ -121,6 +121,7 @@ final class FakeNode {
         false,
         List.of(),
         0,
+        null,
         null);
   }
 
@@ -140,6 +141,7 @@ final class FakeNode {
         false,
         provenTools,
         0,
+        null,
         null);
   }
 }

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,22 @@ class HistoryLimitTest {
     // Then
     assertThat(stored("node")).hasSize(left).last().returns(now, StoredBackup::time);
     assertThat(new LimitedBackups(root.resolve("node")).any()).isEqualTo(left < 8);
+  }
+
+  @Test
+  void lowerLimitDeletesNoMoreThanTheNewBackupAdds() throws IOException {
+    // Given
+    for (int i = 0; i < 6; i++) {
+      now = now.plus(Duration.ofMinutes(1));
+      backUp("node", "scratch", 100, 0, 100, "limitable=true\n");
+    }
+
+    // When a restore has brought the default back
+    now = now.plus(Duration.ofMinutes(1));
+    backUp("node", "scratch", 10, 0, 100, "limitable=true\n");
+
+    // Then
+    assertThat(stored("node")).hasSize(6);
   }
 
   @Seeded(value = 3, from = 0)
@@ -106,9 +123,9 @@ class HistoryLimitTest {
     var order =
         new BackupOrder(
             "main", "cp-1", true, "ab", List.of(), 8, null, false, false, keepDays, false,
-            List.of(), percent, null);
+            List.of(), percent, null, null);
     var check = new DiskSpaceCheck(pod, order, new BackupFolder(path));
     new BackupFolder(path).prune(name, check.retention());
-    check.limitHistory();
+    check.limitHistory(bytes);
   }
 }

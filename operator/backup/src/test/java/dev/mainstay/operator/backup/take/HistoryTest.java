@@ -141,7 +141,7 @@ class HistoryTest extends WithLiveEtcd {
     node.take(
         new BackupOrder(
             "main", "cp-1", true, "0", List.of(), 2, null, false, false, 7, false, List.of(), 0,
-            null));
+            null, null));
 
     // Then
     assertThat(names()).containsAll(old.subList(6, 10)).hasSize(5);
@@ -228,6 +228,7 @@ class HistoryTest extends WithLiveEtcd {
         requested,
         List.of(),
         0,
+        null,
         null);
   }
 }

@@ -11,6 +11,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.operator.etcd.backup.Outcome.Problem;
 import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.SendResult;
+import dev.mainstay.operator.protocol.backup.StoreVersion;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import dev.mainstay.operator.status.Excerpt;
 import java.time.Instant;
@@ -126,7 +127,8 @@ public final class BackupLedger {
             old.clusterId(),
             old.oldData(),
             old.historyLimited(),
-            old.keys());
+            old.keys(),
+            old.newerSecret());
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -166,6 +168,7 @@ public final class BackupLedger {
                 time,
                 null,
                 0,
+                null,
                 null,
                 null,
                 null,
@@ -218,7 +221,10 @@ public final class BackupLedger {
         (taken != null && listed)
             ? (taken.historyLimited() ? Boolean.TRUE : null)
             : before.historyLimited(),
-        keys(before.keys(), taken == null ? null : taken.keysDigest(), outcome.time()));
+        keys(before.keys(), taken == null ? null : taken.keysDigest(), outcome.time()),
+        (taken != null && listed)
+            ? Optional.ofNullable(taken.newerStore()).map(StoreVersion::line).orElse(null)
+            : before.newerSecret());
   }
 
   private static @Nullable Keys keys(@Nullable Keys before, @Nullable String digest, String time) {

@@ -13,6 +13,7 @@ import dev.mainstay.operator.protocol.backup.KeyHash;
 import dev.mainstay.operator.protocol.backup.StoreVersion;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -268,7 +269,13 @@ public record BackupPlanner(
             .distinct()
             .toList(),
         maxDiskPercent(),
-        secret);
+        secret,
+        // A node that has joined after the change of the Secret does not know it.
+        status.nodes().stream()
+            .flatMap(n -> Stream.ofNullable(n.newerSecret()))
+            .flatMap(line -> StoreVersion.parse(line).stream())
+            .max(Comparator.comparingLong(StoreVersion::revision))
+            .orElse(null));
   }
 
   int maxDiskPercent() {

@@ -42,8 +42,9 @@ public final class StoreSecret {
     // The order is in the pod, which more people may read than the Secret.
     return new StoreVersion(
         time,
+        Long.parseLong(secret.getMetadata().getResourceVersion()),
         Stream.concat(Stream.of(place), recipients)
-            .map(text -> UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString())
+            .map(text -> UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, 8))
             .toList());
   }
 

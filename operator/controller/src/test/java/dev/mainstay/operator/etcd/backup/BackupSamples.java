@@ -40,14 +40,15 @@ public final class BackupSamples {
     ProvenBackup backup = proven(node, time);
     var order =
         new BackupOrder(
-            "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of(), 0, null);
+            "main", node, true, "c1", List.of(), 8, null, true, true, 0, false, List.of(), 0, null,
+            null);
     var outcome =
         new Outcome(
             new Task(order, "bucket", null, false, 0, false, false),
             backup.time(),
             new TakeResult(
                 null, backup, 1, null, null, null, null, null, false, false, null, null, false,
-                null),
+                null, null),
             new SendResult(backup.name(), 300, null),
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);

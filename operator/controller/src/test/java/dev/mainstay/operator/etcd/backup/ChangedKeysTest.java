@@ -117,6 +117,7 @@ class ChangedKeysTest {
                     null,
                     null,
                     null,
+                    null,
                     null)))
         .isEqualTo(problem);
     assertThat(
@@ -132,6 +133,7 @@ class ChangedKeysTest {
                     null,
                     null,
                     problem.details(),
+                    null,
                     null,
                     null,
                     null,

@@ -40,6 +40,7 @@ public final class FakeBackupPods implements BackupPods {
   boolean underPressure;
   @Nullable String etcdImage;
   @Nullable StoreVersion secret;
+  final Map<String, StoreVersion> newerSecrets = new HashMap<>();
   List<String> limitedNodes = List.of();
   final Map<String, String> keyDigests = new HashMap<>();
   final Map<String, String> oldData = new HashMap<>();
@@ -119,7 +120,8 @@ public final class FakeBackupPods implements BackupPods {
             keyChanges.getOrDefault(task.node(), List.of()),
             mountsData(running) ? oldData.get(task.node()) : null,
             limitedNodes.contains(task.node()),
-            keyDigests.get(task.node()));
+            keyDigests.get(task.node()),
+            newerSecrets.get(task.node()));
     outboxes.put(running.getMetadata().getName(), newest);
     running.setStatus(
         new PodStatusBuilder()

@@ -53,6 +53,19 @@ class HousekeepingTest {
   }
 
   @Test
+  void newerSecretThatOneNodeKnowsReachesTheOthers() {
+    // Given
+    var newer = new StoreVersion("2027-01-01T00:00:00Z", 9, List.of("a", "b"));
+    cluster.pods.newerSecrets.put("cp-1", newer);
+
+    // When
+    cluster.minutes(16);
+
+    // Then
+    assertThat(cluster.pods.backups().getLast().order().newerStore()).isEqualTo(newer);
+  }
+
+  @Test
   void secretFromTheFutureStartsNoEndlessPods() {
     // Given
     cluster.minutes(3).pods.created.clear();
@@ -107,13 +120,14 @@ class HousekeepingTest {
 
   private void writeSecret(Duration ahead) {
     var time = cluster.prober.time.instant().plus(ahead).truncatedTo(ChronoUnit.SECONDS);
-    cluster.pods.secret = new StoreVersion(time.toString(), List.of("target"));
+    cluster.pods.secret = new StoreVersion(time.toString(), 1, List.of("target"));
   }
 
   private static StoreVersion version(String bucket, String recipients) {
     return StoreSecret.version(
         new SecretBuilder()
             .withNewMetadata()
+            .withResourceVersion("7")
             .withCreationTimestamp("2026-12-01T00:00:00Z")
             .addNewManagedField()
             .withTime("2026-12-20T00:00:00Z")

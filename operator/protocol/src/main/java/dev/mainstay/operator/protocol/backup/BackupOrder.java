@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param provenTools checksums of the tools that have restored a backup on some node
  * @param maxDiskPercent of a shared disk, at which the history stops growing; 0 for no limit
  * @param store null if there is no off-site Secret
+ * @param newerStore a later version of it that some node has reported
  */
 public record BackupOrder(
     String topology,
@@ -34,7 +35,8 @@ public record BackupOrder(
     boolean requested,
     List<String> provenTools,
     int maxDiskPercent,
-    @Nullable StoreVersion store) {
+    @Nullable StoreVersion store,
+    @Nullable StoreVersion newerStore) {
 
   public BackupOrder {
     // The order of an older operator has none.

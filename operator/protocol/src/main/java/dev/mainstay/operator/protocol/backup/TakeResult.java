@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     there is none, or the pod could not tell
  * @param historyLimited whether the node lacks backups because of its limit on a shared disk
  * @param keysDigest changes with the node's key files; null if the pod could not tell
+ * @param newerStore a later version of the off-site Secret than the order's, if the node knows one
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -36,4 +37,5 @@ public record TakeResult(
     @Nullable List<KeyChange> keyChanges,
     @Nullable String oldData,
     boolean historyLimited,
-    @Nullable String keysDigest) {}
+    @Nullable String keysDigest,
+    @Nullable StoreVersion newerStore) {}

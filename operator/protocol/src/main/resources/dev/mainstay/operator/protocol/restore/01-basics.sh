@@ -39,7 +39,7 @@ usage() {
 Usage: $SELF [COMMAND]
 
   (none)              List this node's backups, and show which recovery loses the least data.
-  plan                Print the commands for all nodes. Changes nothing.
+  plan [NAME]         Check the backup's keys, and print the commands for all nodes. Changes nothing.
   stop                Stop etcd and the API server. Run it on the OTHER nodes first.
       --for=NODE      Before "rebuild" on NODE: also stop the kubelet. Refused if etcd has a quorum.
   start               Cancel a stop on this node. Never changes data.

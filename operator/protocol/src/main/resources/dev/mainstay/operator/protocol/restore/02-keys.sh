@@ -10,7 +10,7 @@ readonly KEYS_TEMPLATE='{{range $entry := .resources}}{{range $resource := .reso
   {{- range $provider, $_ := .}}
     {{- if eq $provider "identity"}}{{$resource}} identity{{"\n"}}
     {{- else if .}}{{range .keys}}{{$resource}} {{$provider}} {{urlquery .name}} {{urlquery .secret}}{{"\n"}}
-      {{- else}}{{$resource}} {{$provider}} {{urlquery .name}}{{"\n"}}{{end}}
+      {{- else}}{{$resource}} {{$provider}} {{urlquery .name}} {{or .apiVersion "v1"}}{{"\n"}}{{end}}
     {{- end}}
   {{- end}}
 {{- end}}{{end}}{{end}}'
@@ -50,10 +50,13 @@ keys_in() {
 # entry, then that of its group, then that for all. Without any, the resource is plain text.
 lacking_keys() {
   NEEDED=$1 PRESENT=$2 awk '
-    function load(text, keys,  entries, i, part) {
-      for (i = split(text, entries, ",") - 1; i > 0; i--) {
+    function load(text, keys,  entries, count, i, part) {
+      count = split(text, entries, ",")
+      for (i = 1; i < count; i++) {
         split(entries[i], part, ":")
         resources[part[1]]
+        # Of two keys with one name, the first is tried first, and CBC does not always notice a wrong key.
+        if (index(keys[part[1]], " " part[2] ":" part[3] ":") && part[2] == "aescbc") continue
         keys[part[1]] = keys[part[1]] " " (part[2] == "identity" ? part[2] : part[2] ":" part[3] ":" part[4])
       }
     }
@@ -75,14 +78,19 @@ lacking_keys() {
     }' | sort | awk '{ printf "%s%s", (NR > 1 ? ", " : ""), $0 }'
 }
 
+# warn_if_changed BACKUP KEPT CONSEQUENCE warns where the keys cannot be compared. Of a KMS, only the name is known.
+warn_if_changed() {
+  if [[ -z $2 || $(keys_in "$2") =~ :(kms|unreadable): ]]; then
+    compare_fingerprint "$1" encryption-sha256 "the encryption configuration" "$(present_config)" "$3"
+  fi
+}
+
 # require_keys BACKUP also checks the nodes of $keys_of_others, which has a NODE=KEYS for each.
 require_keys() {
   local kept present needed node lacking problems='' step
   kept=$(kept_config "$1") present=$(present_config)
-  if [[ -z $kept ]]; then
-    compare_fingerprint "$1" encryption-sha256 "the encryption configuration" "$present" "Secrets are unreadable without the old key."
-    return
-  fi
+  warn_if_changed "$1" "$kept" "Secrets are unreadable without the old key."
+  [[ -n $kept ]] || return 0
   needed=$(keys_in "$kept")
   for node in "$member=$(keys_in "$present")" "${keys_of_others[@]}"; do
     lacking=$(lacking_keys "$needed" "${node#*=}")
@@ -99,6 +107,7 @@ require_keys() {
     step="The backup's configuration is $kept on $member. On each control-plane node, give the API server a copy with --encryption-provider-config."
   else
     step="The backup's configuration is $kept on $member. On each control-plane node, add what is missing from it to $present, after the present keys."
+    step+=" If a present key has the same name, put the backup's before it."
   fi
   fail "$problems Nothing was changed." "$step" "Then run this command again. To restore anyway, add --ignore-missing-keys."
 }
@@ -107,10 +116,10 @@ require_keys() {
 choose_config() {
   local kept
   config=$(present_config) kept=$(kept_config "$backup")
-  if [[ -z $kept ]]; then
-    compare_fingerprint "$backup" encryption-sha256 "the encryption configuration" "$config" "$OLD_KEY_REMEDY"
-  elif [[ $kept != "$config" && -n $(lacking_keys "$(keys_in "$kept")" "$(keys_in "$config")") ]]; then
+  if [[ -n $kept && $kept != "$config" && -n $(lacking_keys "$(keys_in "$kept")" "$(keys_in "$config")") ]]; then
     config=${kept#none}
     say "Using the encryption configuration of the backup's time: $kept"
+  else
+    warn_if_changed "$backup" "$kept" "$OLD_KEY_REMEDY"
   fi
 }

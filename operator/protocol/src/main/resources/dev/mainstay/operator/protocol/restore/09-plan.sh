@@ -12,14 +12,21 @@ print_steps() {
 }
 
 plan_kubeadm() {
-  local name=${1:-NAME} doubt
-  doubt=$(doubt_about "$1")
-  [[ -n $doubt || -z $(newer_elsewhere "$1") ]] || doubt="this node's newest one loses more than necessary"
+  local name=${1:-NAME} doubt='' ignore_keys=false keys_of_others=()
+  if [[ -z $named ]]; then
+    doubt=$(doubt_about "$1")
+    [[ -n $doubt || -z $(newer_elsewhere "$1") ]] || doubt="this node's newest one loses more than necessary"
+  fi
   if [[ -n $doubt ]]; then
     say "Choose the backup yourself: $doubt." ""
     name=NAME
   fi
-  [[ $name == NAME ]] || (ignore_keys=false keys_of_others=() && require_keys "$name") || true
+  if [[ -n $named ]]; then
+    require_keys "$name"
+  elif [[ $name != NAME ]]; then
+    # The steps for this member's data are still of use.
+    (require_keys "$name") || true
+  fi
   say "From a backup:"
   print_steps "$1" stop "Restore the backup" "now $name"
   if [[ -f $data/member/snap/db ]]; then
@@ -71,9 +78,13 @@ TEXT
 }
 
 command_plan() {
-  local backup
-  backup=$(newest_backup)
-  if [[ -n $backup ]]; then
+  local backup named=${1:-}
+  (($# < 2)) || fail "plan takes at most a backup's name." "See: $SELF help"
+  backup=${named:-$(newest_backup)}
+  if [[ -n $named ]]; then
+    is_backup "$named" || fail "this node has no backup $named." "$SELF lists the backups."
+    say "Restoring $backup loses the last $(age "$backup")."
+  elif [[ -n $backup ]]; then
     say "The newest backup here is $backup. Restoring it loses the last $(age "$backup")."
   else
     say "There is no backup on this node. Copy NAME.db and NAME.info to $BACKUPS."

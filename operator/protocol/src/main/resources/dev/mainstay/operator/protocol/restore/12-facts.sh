@@ -2,7 +2,7 @@
 # --- "restore facts", for support/restore-cluster.sh ---
 
 # Raise it when that script can no longer work with the earlier lines or options.
-readonly FACTS_FORMAT=1
+readonly FACTS_FORMAT=2
 
 # fact KEY COMMAND... prints whether the command succeeds.
 fact() { if "${@:2}"; then say "$1=true"; else say "$1=false"; fi; }

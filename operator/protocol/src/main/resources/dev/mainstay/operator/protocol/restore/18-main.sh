@@ -6,11 +6,11 @@ main() {
   trap 'unexpected "$LINENO" "$BASH_COMMAND"' ERR
   (($# == 0)) || shift
   case $command in
-    list | plan | start)
+    list | start)
       (($# == 0)) || fail "$command takes no arguments." "See: $SELF help"
       "command_$command"
       ;;
-    stop | now | rebuild | rejoin | undo | etcdctl | facts | read | export) "command_$command" "$@" ;;
+    plan | stop | now | rebuild | rejoin | undo | etcdctl | facts | read | export) "command_$command" "$@" ;;
     help | -h | --help) usage ;;
     *) fail "unknown command \"$command\"." "See: $SELF help" ;;
   esac
