@@ -42,8 +42,9 @@ final class ChildProcess implements AutoCloseable {
     builder.environment().clear();
     // Go's threads spin while they look for work, and a backup is to leave the other cores alone.
     builder.environment().put("GOMAXPROCS", "1");
-    // Most of these programs have a small heap, and would collect it hundreds of times.
-    builder.environment().put("GOGC", command.getFirst().endsWith("/etcd") ? "150" : "600");
+    // A client has a small heap, and would collect it hundreds of times. The others index all keys.
+    boolean client = command.stream().anyMatch(word -> word.startsWith("--endpoints="));
+    builder.environment().put("GOGC", client ? "600" : "150");
     this.title = title;
     this.limit = limit;
     process = builder.start();
