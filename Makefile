@@ -99,8 +99,8 @@ bench-scale: ## what paused readers, quiet watches, and thousands of addresses a
 bench-etcd: ## how soon EtcdTopology tells of a lost member, 10 kills, and a soak; about 35 minutes
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.EtcdBenchMain $(ARGS)
 
-bench-backup: ## exports of a namespace, verified backups, and restores of all three members, with 100 MB and with 1 GB; over 30 minutes (ARGS=5 for fewer backups, ARGS="--rows export")
-	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
+bench-backup: ## exports of a namespace, verified backups, and restores of all three members, with 100 MB and with 1 GB, and their cost beside the last release; about an hour (ARGS=5 for fewer backups, ARGS="--rows export")
+	@bash $(LAB)/prepare.sh test-tools && bash $(LAB)/previous.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.BackupBenchMain $(ARGS)
 
 bench-services: ## failover, start and cost of Services of type LoadBalancer, beside kube-vip and MetalLB; over an hour, goes on where it was stopped (ARGS="--rows power,no-api --runs 3")
 	@bash $(LAB)/prepare.sh service-peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.services.ServicesBenchMain $(ARGS)

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Backups and restores in a lab cluster, with the commands of the manual. */
 public final class BackupGuide {
@@ -66,6 +68,26 @@ public final class BackupGuide {
   public Backup takeNow() {
     var _ = guide.run(guide.block("Take a backup now"), cluster.liveControlPlaneNode());
     return Objects.requireNonNull(status().last());
+  }
+
+  /** Each node gets a pod that takes no backup, as if it had had none for long. */
+  public void forgetChecks() {
+    mainstay.awaitEtcd("no backup is being taken", LIMIT, s -> !s.path("backup").has("runningOn"));
+    String longAgo = "2020-01-01T00:00:00Z";
+    String patch =
+        IntStream.range(0, status().nodes().size())
+            .mapToObj(
+                i ->
+                    "{op: replace, path: /status/backup/nodes/%d/checkedTime, value: '%s'}"
+                        .formatted(i, longAgo))
+            .collect(Collectors.joining(", ", "[", "]"));
+    cluster
+        .kubectl("patch", "etcdtopo", "main", "--subresource=status", "--type=json", "-p", patch)
+        .orThrow("patch");
+    mainstay.awaitEtcd(
+        "each node was checked",
+        LIMIT,
+        s -> !s.at("/backup/nodes").findValuesAsText("checkedTime").contains(longAgo));
   }
 
   public BackupStatus status() {

@@ -62,6 +62,12 @@ public final class Store {
     return objects().stream().anyMatch(key -> key.startsWith("main/" + backup + "_"));
   }
 
+  /** The size of the object with this backup of the topology main. */
+  public long bytes(String backup) {
+    var find = List.of("find", "/data/backups/main", "-name", backup + "_*", "-printf", "%s");
+    return Long.parseLong(LabDocker.exec(containerId, LIMIT, find).orThrow("find").strip());
+  }
+
   /** Gives a node the programs age and age-keygen. */
   public void installAge(LabNode node) {
     for (String program : List.of("/usr/local/bin/age", "/usr/local/bin/age-keygen")) {

@@ -13,6 +13,7 @@ import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Helm;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.Pods;
+import dev.mainstay.e2e.PreviousVersion;
 import dev.mainstay.e2e.backup.RestoreSteps;
 import dev.mainstay.e2e.chart.Chart;
 import dev.mainstay.e2e.lab.KubeadmCluster;

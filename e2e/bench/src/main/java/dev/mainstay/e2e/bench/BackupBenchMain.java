@@ -6,14 +6,15 @@ import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.ClusterRestore;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.PreviousVersion;
 import dev.mainstay.e2e.bench.result.BackupSection;
 import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.Machine;
-import dev.mainstay.e2e.clients.SteadyWrites;
 import dev.mainstay.e2e.lab.Etcdctl;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.Store;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,17 +29,10 @@ public final class BackupBenchMain {
   private static final Duration LIMIT = Duration.ofMinutes(15);
   private static final int RUNS = 3;
 
-  /** Writes one megabyte for each number from $1 to $2. */
-  private static final String FILL =
-      """
-      value=$(head -c 7500 /dev/urandom | base64 -w0) pki=/etc/kubernetes/pki/etcd
-      for batch in $(seq "$1" "$2"); do
-        for _ in 1 2 3; do
-          { echo; for i in $(seq 100); do echo "put /bench/$batch/$i $value"; done; echo; echo; } |
-            etcdctl --cacert=$pki/ca.crt --cert=$pki/healthcheck-client.crt --key=$pki/healthcheck-client.key txn >/dev/null && break
-        done
-      done
-      """;
+  /** Even, because the pods of two intervals in a row differ. */
+  private static final int INTERVALS = 4;
+
+  private static final String FOLDER = "/var/lib/mainstay/etcd";
 
   /** Prints the anonymous memory of a backup pod in KiB, until /run/measured exists. */
   private static final String MEMORY =
@@ -51,11 +45,13 @@ public final class BackupBenchMain {
       done
       """;
 
-  private final Mainstay mainstay = Mainstay.start("bench-backup");
+  private final PreviousVersion previous = PreviousVersion.read();
+  private final Mainstay mainstay =
+      Mainstay.start(
+          Mainstay.threeNodes("bench-backup").images(List.of(Mainstay.IMAGE, previous.image())));
   private final KubeadmCluster cluster = mainstay.cluster();
   private final BackupGuide guide = new BackupGuide(mainstay);
   private final ClusterRestore admin = ClusterRestore.from(cluster, cluster.nodes().getFirst());
-  private int batches;
 
   private BackupBenchMain() {}
 
@@ -88,82 +84,102 @@ public final class BackupBenchMain {
   }
 
   private void measureBackups(int backups, BenchFiles files) {
+    var store = Store.start(cluster);
+    var _ = guide.addStore(store);
+    var cost = new BackupCost(mainstay, guide, store);
+    cost.stopUploads();
+    // The schedule is to add no backup.
+    mainstay.changeTopology("{\"backup\":{\"intervalMinutes\":240,\"keep\":4}}");
+    var objects = new RealisticObjects(cluster);
     List<BackupSection.Row> rows = new ArrayList<>();
+    List<BackupSection.Cost> costs = new ArrayList<>();
     for (int megabytes : List.of(100, 1000)) {
-      fill(megabytes);
-      rows.add(measure(megabytes == 100 ? backups : RUNS));
+      fill(objects, megabytes);
+      useOperator(previous.tag());
+      costs.add(cost.measure(previous.version(), INTERVALS));
+      useOperator("dev");
+      long term = member().path("raftTerm").asLong();
+      costs.add(cost.measure("this one", megabytes == 100 ? backups : INTERVALS));
+      System.out.println(files.report(List.of(BackupSection.costs(costs, Machine.now()))));
+      rows.add(measure(costs.getLast(), member().path("raftTerm").asLong() - term));
       System.out.println(files.report(List.of(BackupSection.table(rows, Machine.now()))));
     }
   }
 
-  private void fill(int megabytes) {
-    LabNode node = cluster.nodes().getFirst();
-    for (long size = 0;
-        size < megabytes * 1_000_000L;
-        size = member(node).path("dbSize").asLong()) {
+  private void useOperator(String tag) {
+    mainstay.set("operator.image.tag=" + tag);
+    guide.awaitIdle();
+  }
+
+  private void fill(RealisticObjects objects, int megabytes) {
+    for (long size = 0; size < megabytes * 1_000_000L; size = member().path("dbSize").asLong()) {
       System.out.printf("filling: %d of %d MB%n", size / 1_000_000, megabytes);
-      int more = megabytes / 20;
-      cluster
-          .exec(
-              node,
-              LIMIT,
-              "bash",
-              "-c",
-              FILL,
-              "fill",
-              String.valueOf(batches + 1),
-              String.valueOf(batches + more))
-          .orThrow("filling etcd");
-      batches += more;
+      objects.add(megabytes / 10);
     }
   }
 
-  private JsonNode member(LabNode node) {
-    return Etcdctl.run(cluster, node, "endpoint", "status", "-w", "json")
+  private JsonNode member() {
+    return Etcdctl.run(cluster, cluster.nodes().getFirst(), "endpoint", "status", "-w", "json")
         .json("etcd's status")
         .at("/0/Status");
   }
 
-  private BackupSection.Row measure(int count) {
-    LabNode any = cluster.nodes().getFirst();
-    long term = member(any).path("raftTerm").asLong();
-    List<Backup> backups = new ArrayList<>();
-    String failed;
-    try (var writes = new SteadyWrites(cluster, any)) {
-      for (int i = 1; i <= count; i++) {
-        backups.add(guide.takeNow());
-        System.out.printf("backup %d/%d: %s%n", i, count, backups.getLast());
-      }
-      failed = writes.failures();
-    }
-    long elections = member(any).path("raftTerm").asLong() - term;
+  private BackupSection.Row measure(BackupSection.Cost cost, long elections) {
     long memory = memoryMiB();
-    List<BackupSection.Restore> restores = Stream.generate(this::restore).limit(RUNS).toList();
-    return new BackupSection.Row(backups, memory, failed, elections, restores);
+    // Two backups, because the one command refuses to repeat the last restore.
+    Backup first = cost.backups().getLast();
+    Backup second = Objects.requireNonNull(guide.status().last());
+    Stream.of(first, second).forEach(this::putAside);
+    List<BackupSection.Restore> restores =
+        Stream.generate(() -> restore(first, second)).limit(RUNS).toList();
+    // The restored resource answers its request again, and that backup must not be measured.
+    var _ = guide.takeNow();
+    return new BackupSection.Row(cost.backups(), memory, cost.failedWrites(), elections, restores);
   }
 
-  private long restoreWithOneCommand() {
-    String backup = Objects.requireNonNull(guide.status().last()).name();
+  /** The backups that follow each restore would replace it. */
+  private void putAside(Backup backup) {
+    cluster
+        .exec(
+            cluster.node(backup.node()),
+            "sh",
+            "-ec",
+            "cd " + FOLDER + "; mkdir -p fetched; ln " + backup.name() + ".* fetched")
+        .orThrow("keeping " + backup.name());
+  }
+
+  private void destroyAllData() {
     guide.destroyAllData();
+    cluster
+        .nodes()
+        .forEach(
+            node -> cluster.exec(node, "pkill", "-KILL", "-f", "^/opt/java/bin/java .*BackupMain"));
+  }
+
+  private long restoreWithOneCommand(Backup backup) {
+    destroyAllData();
     long start = System.nanoTime();
-    System.out.println(admin.run(admin.restoreOf(backup)).orThrow("the one command"));
+    System.out.println(admin.run(admin.restoreOf(backup.name())).orThrow("the one command"));
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-    settle();
+    settle(backup);
     return millis;
   }
 
-  private void settle() {
-    var _ = guide.takeNow(); // the status is current again when a leader has answered this
+  private void settle(Backup restored) {
+    mainstay.awaitEtcd(
+        "the status is current again",
+        LIMIT,
+        s -> s.at("/restore/backup").asText().equals(restored.name()));
     mainstay.awaitSettled(3, 1, LIMIT);
     cluster.nodes().forEach(n -> cluster.exec(n, "sh", "-c", "rm -r /var/lib/etcd/member.*"));
   }
 
   /** Restores twice: with the commands for single nodes, and with that for the whole cluster. */
-  private BackupSection.Restore restore() {
-    LabNode node = cluster.node(Objects.requireNonNull(guide.status().last()).node());
-    guide.destroyAllData();
+  private BackupSection.Restore restore(Backup first, Backup second) {
+    LabNode node = cluster.node(first.node());
+    destroyAllData();
     long start = System.nanoTime();
-    System.out.println(guide.restoreOn(node));
+    System.out.println(guide.restoreOn(node, FOLDER + "/fetched/" + first.name() + ".db"));
     Waiting.until(
         "the virtual IP lists the Nodes",
         LIMIT,
@@ -182,9 +198,9 @@ public final class BackupBenchMain {
     Duration api = Duration.ofNanos(System.nanoTime() - start);
     guide.rejoin(node);
     Duration voters = Duration.ofNanos(System.nanoTime() - start);
-    settle();
+    settle(first);
     var times =
-        new BackupSection.Restore(api.toMillis(), voters.toMillis(), restoreWithOneCommand());
+        new BackupSection.Restore(api.toMillis(), voters.toMillis(), restoreWithOneCommand(second));
     System.out.println(times);
     return times;
   }

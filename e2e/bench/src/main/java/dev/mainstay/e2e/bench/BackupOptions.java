@@ -24,7 +24,7 @@ record BackupOptions(int backups, boolean export) {
     if (!found.matches()) {
       return Optional.empty();
     }
-    int backups = found.group(2) == null ? 30 : Integer.parseInt(found.group(2));
+    int backups = found.group(2) == null ? 10 : Integer.parseInt(found.group(2));
     return Optional.of(new BackupOptions(backups, found.group(1) == null));
   }
 }

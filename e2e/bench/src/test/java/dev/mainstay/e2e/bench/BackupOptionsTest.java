@@ -9,10 +9,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BackupOptionsTest {
   @ParameterizedTest
   @CsvSource({
-    "'', 30, true",
+    "'', 10, true",
     "5, 5, true",
     "--rows export, 0, true",
-    "--rows backups, 30, false",
+    "--rows backups, 10, false",
     "--rows backups 5, 5, false"
   })
   void choosesTheRows(String line, int backups, boolean export) {

@@ -20,6 +20,42 @@ public final class BackupSection {
   /** The times from the first command of a restore. */
   public record Restore(long apiMillis, long votersMillis, long oneCommandMillis) {}
 
+  /**
+   * What one version costs with one size of the database.
+   *
+   * @param cpuMillis of all pods, for each interval
+   * @param saveMillis CPU time of {@code etcdctl snapshot save}
+   * @param traffic bytes to and from the bucket
+   */
+  public record Cost(
+      String version,
+      List<Backup> backups,
+      List<Long> cpuMillis,
+      long saveMillis,
+      long traffic,
+      String failedWrites) {}
+
+  public static Table costs(List<Cost> rows, Machine machine) {
+    Table table =
+        Table.of(
+            "backup-cost",
+            "database | version | CPU in one interval | CPU of etcdctl's save | traffic of one copy | failed writes | intervals");
+    for (Cost row : rows) {
+      table =
+          table.withRow(
+              row.backups().getLast().bytes() / 1_000_000 + " MB",
+              row.version(),
+              seconds(
+                  row.cpuMillis().stream().mapToLong(Long::longValue).sum()
+                      / row.cpuMillis().size()),
+              seconds(row.saveMillis()),
+              row.traffic() / 1_000_000 + " MB",
+              row.failedWrites(),
+              row.cpuMillis().size());
+    }
+    return table.measuredWith("bench-backup", machine.text());
+  }
+
   public static Table table(List<Row> rows, Machine machine) {
     Table table =
         Table.of(
@@ -46,7 +82,10 @@ public final class BackupSection {
   }
 
   private static <T> String median(List<T> runs, Function<T, Long> millis) {
-    long median = Spread.of(runs.stream().map(millis).toList()).median();
-    return String.format(Locale.ROOT, "%.1f s", median / 1000.0);
+    return seconds(Spread.of(runs.stream().map(millis).toList()).median());
+  }
+
+  private static String seconds(long millis) {
+    return String.format(Locale.ROOT, "%.1f s", millis / 1000.0);
   }
 }

@@ -83,6 +83,7 @@ class BenchmarksPageTest {
     tables.add(NodeChangesSection.table(FaultTable.EMPTY));
     tables.add(ServicesSection.table(List.of()));
     tables.add(BackupSection.table(List.of(), HERE.machine()));
+    tables.add(BackupSection.costs(List.of(), HERE.machine()));
     tables.add(ExportSection.table(List.of(), HERE.machine()));
     tables.add(new LeasesSection(HERE.machine(), List.of(1L), List.of(1L), List.of(1L)).table());
 

@@ -1,7 +1,5 @@
-package dev.mainstay.e2e.install;
+package dev.mainstay.e2e;
 
-import dev.mainstay.e2e.Checkout;
-import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import java.io.IOException;
@@ -14,10 +12,10 @@ import java.util.stream.Stream;
  *
  * @param version empty for a commit that {@code e2e/versions.txt} does not list
  */
-record PreviousVersion(String commit, String version) {
+public record PreviousVersion(String commit, String version) {
   private static final Path FOLDER = Checkout.root().resolve("e2e/target/lab/previous");
 
-  static PreviousVersion read() {
+  public static PreviousVersion read() {
     try {
       return new PreviousVersion(
           Files.readString(FOLDER.resolve("commit")).strip(),
@@ -28,34 +26,34 @@ record PreviousVersion(String commit, String version) {
   }
 
   /** It has no pools, no backups and no lifetimes of addresses, and it redirects by NAT. */
-  boolean isFirst() {
+  public boolean isFirst() {
     return version.equals("0.1.0");
   }
 
-  boolean poolCrashesOldNft() {
+  public boolean poolCrashesOldNft() {
     return version.equals("0.2.0");
   }
 
   /** Version 0.6.0 has added {@code status.warnings}. */
-  boolean writesWarnings() {
+  public boolean writesWarnings() {
     return !version.matches("0\\.[1-5]\\..+");
   }
 
-  String image() {
+  public String image() {
     return "mainstay/mainstay:" + tag();
   }
 
-  Path chart() {
+  public Path chart() {
     return FOLDER.resolve("helm/mainstay");
   }
 
-  Mainstay install(KubeadmCluster cluster) {
+  public Mainstay install(KubeadmCluster cluster) {
     return Mainstay.installFrom(
         chart(), cluster, values("operator.image.tag=" + tag(), "dataplane.image.tag=" + tag()));
   }
 
   /** Returns these chart values, and those that turn on the features that this version has. */
-  String[] values(String... others) {
+  public String[] values(String... others) {
     return isFirst()
         ? others
         : Stream.concat(
@@ -63,7 +61,7 @@ record PreviousVersion(String commit, String version) {
             .toArray(String[]::new);
   }
 
-  private String tag() {
+  public String tag() {
     return "previous-" + commit;
   }
 }
