@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.Images;
@@ -21,6 +22,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +93,37 @@ class BackupFaultsE2E {
       assertThat(files(cluster.node(last.node()))).contains(last.name() + ".db");
     } finally {
       onAll("umount -l %1$s; rm -r %1$s; mv -T %1$s.disk %1$s".formatted(FOLDER));
+    }
+  }
+
+  @Test
+  void backupOnAFullNodeEvictsNoPod() {
+    // Given pods that request all CPU that is left
+    for (LabNode node : cluster.nodes()) {
+      String commands =
+          """
+          export KUBECONFIG=/etc/kubernetes/admin.conf
+          all=$(kubectl get node %1$s -o jsonpath={.status.allocatable.cpu})
+          used=$(kubectl describe node %1$s | awk '$1 == "cpu" { print $2 + 0 }')
+          kubectl run full-%1$s --labels=full=true --image=%2$s --restart=Never --override-type=strategic --overrides='{"spec": {
+            "nodeName": "%1$s", "hostNetwork": true, "containers": [{"name": "full-%1$s", "command": ["sleep", "600"],
+            "resources": {"requests": {"cpu": "'$((all * 1000 - used))m'"}}}]}}'
+          kubectl wait pod/full-%1$s --for=condition=Ready --timeout=1m
+          """
+              .formatted(node.name(), Mainstay.IMAGE);
+      cluster.exec(node, LONG, "bash", "-ec", commands).orThrow(commands);
+    }
+    try {
+      // When
+      Backup last = backups.status().last();
+      Backup next = backups.takeNow();
+
+      // Then
+      assertThat(next.time()).isGreaterThan(last.time());
+      assertThat(cluster.kubectl("get", "pods", "-l", "full", "-o", "jsonpath={..phase}").stdout())
+          .isEqualTo("Running Running Running");
+    } finally {
+      cluster.kubectl("delete", "pods", "-l", "full", "--now").orThrow("delete");
     }
   }
 
@@ -282,14 +316,48 @@ class BackupFaultsE2E {
     }
   }
 
-  /** Last, because the new cluster gets an extra backup that compares its members. */
+  /** Late, because the new cluster gets an extra backup that compares its members. */
   @Test
   @Order(Order.DEFAULT + 2)
+  void restoreThatBringsARetiredKeyBackUploadsNothing() {
+    // Given a backup from before the key was replaced
+    Backup old = backups.takeNow();
+    LabNode first = cluster.node(old.node());
+    var page = new Guide("backup.md", cluster);
+    store.installAge(first);
+    page.run("age-keygen -pq=false -o new-key.txt", first);
+    page.run(page.block("Replace the recipient"), first);
+    String replaced = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    mainstay.awaitEtcd(
+        "each node has heard of it",
+        LONG,
+        s ->
+            s.at("/backup/nodes").findValuesAsText("checkedTime").stream()
+                .allMatch(time -> time.compareTo(replaced) >= 0));
+    List<String> before = store.objects();
+
+    // When
+    System.out.println(backups.restoreOn(first, old.name()));
+    backups.rejoin(first);
+
+    // Then
+    assertThat(requestAndAwait("OffsiteFailed")).contains("Write it again");
+    assertThat(store.objects()).isEqualTo(before);
+
+    // When, Then
+    page.run(page.block("Replace the recipient"), first);
+    mainstay.awaitEtcd(
+        "the newest backup was sent",
+        LONG,
+        s -> s.at("/backup/offsite/name").equals(s.at("/backup/last/name")));
+  }
+
+  /** Follows the restore of the test before. */
+  @Test
+  @Order(Order.DEFAULT + 3)
   void undoMonthsAfterARestoreOnlyStartsTheStoppedNode() {
     // Given
-    LabNode first = cluster.node(backups.status().last().node());
-    System.out.println(backups.restoreOn(first));
-    backups.rejoin(first);
+    LabNode first = cluster.node(mainstay.topology().getStatus().restore().node());
     onAll("touch -c -d '90 days ago' /etc/kubernetes/mainstay-stopped/restore.journal");
     cluster.kubectl("create", "configmap", "after-restore").orThrow("create");
     LabNode stopped = cluster.others(first).getLast();

@@ -264,38 +264,63 @@ class DeletedObjectsE2E {
   /** The API servers are not restarted: the script and the backup pods read only the file. */
   @Test
   @Order(6)
-  void backupWithARetiredKeyNeedsTheOlderConfiguration() {
+  void backupKeepsItsKeyUntilThatIsDestroyed() {
     // Given
     run("cp " + EncryptionAtRest.FILE + " /root/old-encryption.yaml");
     String rotated = EncryptionAtRest.CONFIGURATION.replace("lab, secret: M", "new, secret: N");
     cluster.nodes().forEach(node -> cluster.write(node, EncryptionAtRest.FILE, rotated));
+    String read = RESTORE + " read $NAME -- get secret db -n shop -o yaml";
 
-    // When
+    // When, Then
+    assertThat(run(read)).contains(PASSWORD);
+    assertThat(attempt(RESTORE + " now $NAME --yes").stderr())
+        .contains("lacks the aescbc key lab for secrets", "/etc/kubernetes/mainstay-keys/");
+    assertThat(
+            attempt("grep -rl 'kind: EncryptionConfiguration' /var/lib/mainstay --exclude=restore")
+                .stdout())
+        .isEmpty();
+
+    // When a pod that takes no backup looks at each node
+    var backups = new BackupGuide(mainstay);
+    String before = backups.status().last().time();
+    backups.forgetChecks();
+
+    // Then
+    mainstay.awaitEtcd(
+        "a backup follows", LONG, s -> s.at("/backup/last/time").asText().compareTo(before) > 0);
+    assertThat(mainstay.etcd().at("/status/warnings").toString()).doesNotContain("KeysChanged");
+
+    // When the node has lost the kept file
+    run("rm /etc/kubernetes/mainstay-keys/$(sha256sum </root/old-encryption.yaml | cut -c -64)");
     ExecResult without = attempt(RESTORE + " export $NAME shop --output-dir /root/part");
-    String with = run(page.block("Read with an older key"));
+    backups.forgetChecks();
 
     // Then
     assertThat(without.exitCode()).as(without.stderr()).isEqualTo(2);
     assertThat(without.stderr()).contains("has changed since the backup");
     assertThat(without.stdout()).contains("COULD NOT BE READ", "secrets: ", "--encryption-config");
-    assertThat(with).contains(PASSWORD);
-
-    // When: the followers take turns, and after a change of the leader one has no older backup.
-    var backups = new BackupGuide(mainstay);
-    var _ = backups.takeNow();
-    var _ = backups.takeNow();
-
-    // Then
-    assertThat(mainstay.etcd().at("/status/backup/nodes").findValuesAsText("problem"))
-        .anyMatch(problem -> problem.contains("may need an older encryption configuration"));
-    assertThat(mainstay.etcd().at("/status/backup/nodes").findValuesAsText("key"))
-        .contains("EncryptionConfiguration");
-    run("kubectl wait etcdtopo/main --for condition=BackupRestorable");
+    assertThat(run(page.block("Read with an older key"))).contains(PASSWORD);
     Waiting.until(
         "an Event reports the changed key",
         LONG,
         Duration.ofSeconds(1),
         () -> run("kubectl get events --all-namespaces").contains("KeysChanged"));
+
+    // When
+    String destroy =
+        "CONFIG="
+            + EncryptionAtRest.FILE
+            + "\n"
+            + new Guide("backup.md", cluster).block("Destroy the old keys and their backups");
+    cluster.nodes().forEach(node -> page.run(destroy, node));
+
+    // Then
+    Backup newest = backups.status().last();
+    assertThat(attempt("ls /var/lib/mainstay/etcd").stdout()).doesNotContain(backup.name());
+    page.run("ls /var/lib/mainstay/etcd/" + newest.name() + ".db", cluster.node(newest.node()));
+    cluster
+        .nodes()
+        .forEach(node -> page.run("! grep -r 'name: lab' /etc/kubernetes/mainstay-keys", node));
   }
 
   private String inDatabase(String command) {
