@@ -97,7 +97,7 @@ class ChartRbacTest {
   void offsiteStoreAddsOnlyTheRightToReadItsSecret() {
     // When
     List<JsonNode> enabled =
-        Chart.render(Map.of("backup.enabled", true, "backup.secrets", List.of("bucket")));
+        Chart.render(Map.of("backup.enabled", true, "backup.secrets[0]", "bucket"));
 
     // Then
     assertThat(granted(enabled))
