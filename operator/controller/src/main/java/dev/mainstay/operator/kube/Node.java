@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param ready whether the condition Ready is True; false if it is Unknown or missing
  * @param networkUnavailable whether the condition of this name is True
  * @param awaitsPodNetwork whether Ready is False only because the node has no pod network
+ * @param underPressure whether it lacks disk space or process ids, so that it admits only critical
+ *     pods
  */
 public record Node(
     String name,
@@ -30,7 +32,8 @@ public record Node(
     boolean cordoned,
     boolean ready,
     boolean networkUnavailable,
-    boolean awaitsPodNetwork) {
+    boolean awaitsPodNetwork,
+    boolean underPressure) {
   private static final String ZONE = "topology.kubernetes.io/zone";
 
   public Node {
@@ -50,7 +53,16 @@ public record Node(
       boolean ready,
       boolean networkUnavailable) {
     this(
-        name, labels, internalIps, addresses, podCidrs, cordoned, ready, networkUnavailable, false);
+        name,
+        labels,
+        internalIps,
+        addresses,
+        podCidrs,
+        cordoned,
+        ready,
+        networkUnavailable,
+        false,
+        false);
   }
 
   /** Whether the kubelet runs pods in the host's network, which all of Mainstay's pods use. */
@@ -84,7 +96,8 @@ public record Node(
         cordoned,
         ready,
         networkUnavailable,
-        awaitsPodNetwork);
+        awaitsPodNetwork,
+        underPressure);
   }
 
   /**

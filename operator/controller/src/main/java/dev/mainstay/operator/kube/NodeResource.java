@@ -61,7 +61,8 @@ public final class NodeResource extends PartialResource {
             spec != null && spec.unschedulable,
             isTrue(status, "Ready"),
             isTrue(status, "NetworkUnavailable"),
-            conditions(status).anyMatch(Condition::awaitsPodNetwork));
+            conditions(status).anyMatch(Condition::awaitsPodNetwork),
+            isTrue(status, "DiskPressure") || isTrue(status, "PIDPressure"));
   }
 
   private static boolean isTrue(@Nullable Status status, String condition) {

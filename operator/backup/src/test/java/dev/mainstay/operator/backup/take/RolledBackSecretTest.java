@@ -21,6 +21,7 @@ class RolledBackSecretTest extends WithLiveEtcd {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "the key was replaced,              10 1 old; 20 2 new; 10 1 old, false",
+    "the Secret has no managed fields,  10 1 old; 10 2 new; 10 1 old, false",
     "and the refusal lasts,             20 2 new; 10 1 old; 10 1 old, false",
     "one of two keys was retired,       20 2 new; 10 1 old new,       false",
     "two restores forget nothing,       20 3 new; 15 1 new; 17 2 old, false",

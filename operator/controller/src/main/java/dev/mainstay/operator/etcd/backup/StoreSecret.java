@@ -2,12 +2,10 @@ package dev.mainstay.operator.etcd.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.protocol.backup.StoreVersion;
-import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
-import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Base64;
 import java.util.Comparator;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -21,12 +19,14 @@ public final class StoreSecret {
 
   private StoreSecret() {}
 
-  public static StoreVersion version(Secret secret) {
+  public static StoreVersion version(JsonNode secret) {
     String time =
         Stream.concat(
-                Stream.of(secret.getMetadata().getCreationTimestamp()),
-                secret.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getTime))
-            .filter(Objects::nonNull)
+                Stream.of(secret.at("/metadata/creationTimestamp").asText()),
+                secret
+                    .at("/metadata/managedFields")
+                    .valueStream()
+                    .map(entry -> entry.path("time").asText("")))
             .max(Comparator.naturalOrder())
             .orElse("");
     String place =
@@ -42,13 +42,13 @@ public final class StoreSecret {
     // The order is in the pod, which more people may read than the Secret.
     return new StoreVersion(
         time,
-        Long.parseLong(secret.getMetadata().getResourceVersion()),
+        secret.at("/metadata/resourceVersion").asLong(),
         Stream.concat(Stream.of(place), recipients)
             .map(text -> UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().substring(0, 8))
             .toList());
   }
 
-  private static String value(Secret secret, String key) {
-    return new String(Base64.getDecoder().decode(secret.getData().getOrDefault(key, "")), UTF_8);
+  private static String value(JsonNode secret, String key) {
+    return new String(Base64.getDecoder().decode(secret.path("data").path(key).asText("")), UTF_8);
   }
 }

@@ -61,6 +61,14 @@ final class BackedUpCluster implements EventRecorder {
     return this;
   }
 
+  void putFirstFollowerUnderPressure() {
+    nodes =
+        List.of(
+            new Node(
+                "cp-2", Map.of(), List.of(), List.of(), List.of(), false, true, false, false,
+                true));
+  }
+
   BackedUpCluster minutes(int minutes) {
     for (int i = 0; i < minutes * 6; i++) {
       step();

@@ -198,7 +198,7 @@ class BackupFaultsTest {
   @Test
   void podIsAdmittedUnderDiskPressure() {
     // Given
-    cluster.pods.underPressure = true;
+    cluster.putFirstFollowerUnderPressure();
 
     // When
     cluster.step();

@@ -77,7 +77,7 @@ class BackupUpgradeTest {
   @Test
   void backupsGoOnWhereCriticalPodsAreRefused() {
     // Given
-    cluster.pods.underPressure = true;
+    cluster.putFirstFollowerUnderPressure();
     cluster.pods.refusesPriority = true;
 
     // When, Then

@@ -37,7 +37,6 @@ public final class FakeBackupPods implements BackupPods {
   boolean refusesDeletion;
   boolean refusesPriority;
   boolean refusesData;
-  boolean underPressure;
   @Nullable String etcdImage;
   @Nullable StoreVersion secret;
   final Map<String, StoreVersion> newerSecrets = new HashMap<>();
@@ -197,11 +196,6 @@ public final class FakeBackupPods implements BackupPods {
             new EtcdPod(
                 Objects.requireNonNullElse(etcdImage, "etcd:" + node),
                 new EtcdPod.Data("/data", "/data/etcd")));
-  }
-
-  @Override
-  public boolean underPressure(String node) {
-    return underPressure;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.BackupSpec;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.StoreVersion;
@@ -125,16 +126,20 @@ class HousekeepingTest {
 
   private static StoreVersion version(String bucket, String recipients) {
     return StoreSecret.version(
-        new SecretBuilder()
-            .withNewMetadata()
-            .withResourceVersion("7")
-            .withCreationTimestamp("2026-12-01T00:00:00Z")
-            .addNewManagedField()
-            .withTime("2026-12-20T00:00:00Z")
-            .endManagedField()
-            .endMetadata()
-            .addToData("bucket", Base64.getEncoder().encodeToString(bucket.getBytes(UTF_8)))
-            .addToData("recipients", Base64.getEncoder().encodeToString(recipients.getBytes(UTF_8)))
-            .build());
+        new ObjectMapper()
+            .valueToTree(
+                new SecretBuilder()
+                    .withNewMetadata()
+                    .withResourceVersion("7")
+                    .withCreationTimestamp("2026-12-01T00:00:00Z")
+                    .addNewManagedField()
+                    .withTime("2026-12-20T00:00:00Z")
+                    .endManagedField()
+                    .endMetadata()
+                    .addToData("bucket", Base64.getEncoder().encodeToString(bucket.getBytes(UTF_8)))
+                    .addToData(
+                        "recipients",
+                        Base64.getEncoder().encodeToString(recipients.getBytes(UTF_8)))
+                    .build()));
   }
 }

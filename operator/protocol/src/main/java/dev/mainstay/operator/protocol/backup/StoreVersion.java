@@ -27,7 +27,7 @@ public record StoreVersion(String time, long revision, List<String> targets) {
 
   /** Both must agree: an edit can remove the time of a write, and a new cluster counts from 1. */
   public boolean supersedes(StoreVersion other) {
-    return revision > other.revision && time.compareTo(other.time) > 0;
+    return revision > other.revision && time.compareTo(other.time) >= 0;
   }
 
   public boolean hasTargetDroppedBy(StoreVersion newer) {

@@ -109,7 +109,7 @@ require_keys() {
     step="The backup's configuration is $kept on $member. On each control-plane node, add what is missing from it to $present, after the present keys."
     step+=" If a present key has the same name, put the backup's before it."
   fi
-  fail "$problems Nothing was changed." "$step" "Then run this command again. To restore anyway, add --ignore-missing-keys."
+  fail "$problems Nothing was changed." "$step" "The restore restarts the API servers, so you need not. Then run this command again. To restore anyway, add --ignore-missing-keys."
 }
 
 # Sets $config to a file that decrypts $backup, if there is one. The present one has the KMS sockets of today.

@@ -18,9 +18,6 @@ public interface BackupPods {
   /** The static pod of etcd on a node; empty if there is none. */
   Optional<EtcdPod> etcdPod(String node);
 
-  /** Whether the node's kubelet admits only critical pods. */
-  boolean underPressure(String node);
-
   /** The off-site Secret; empty if it is missing, or the operator may not read it. */
   Optional<StoreVersion> store(String secret);
 }

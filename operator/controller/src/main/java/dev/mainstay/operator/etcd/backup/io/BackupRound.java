@@ -257,7 +257,8 @@ final class BackupRound {
     }
     // Under disk pressure the kubelet admits only critical pods, and this one frees space. At other
     // times it would evict a pod for a critical one, on a node that has its most pods.
-    if (backups.pods().underPressure(task.node())) {
+    if (backups.nodes().get().stream()
+        .anyMatch(n -> n.name().equals(task.node()) && n.underPressure())) {
       Pod critical =
           new PodBuilder(pod)
               .editSpec()

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.backup.io;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.operator.etcd.backup.EtcdPod;
 import dev.mainstay.operator.etcd.backup.StoreSecret;
 import dev.mainstay.operator.kube.Creation;
@@ -9,7 +10,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** {@link BackupPods} in the operator's namespace. */
 public record KubeBackupPods(KubernetesClient client, String namespace) implements BackupPods {
@@ -37,18 +37,13 @@ public record KubeBackupPods(KubernetesClient client, String namespace) implemen
         .flatMap(pod -> EtcdPod.of(pod, node));
   }
 
-  @Override
-  public boolean underPressure(String node) {
-    return Stream.ofNullable(client.nodes().withName(node).get())
-        .flatMap(found -> Stream.ofNullable(found.getStatus()))
-        .flatMap(status -> status.getConditions().stream())
-        .anyMatch(c -> c.getType().endsWith("Pressure") && c.getStatus().equals("True"));
-  }
-
+  /** As text, because the client's own types drop the managed fields. */
   @Override
   public Optional<StoreVersion> store(String secret) {
     try {
-      return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(secret).get())
+      return Optional.ofNullable(
+              client.raw("/api/v1/namespaces/" + namespace + "/secrets/" + secret))
+          .map(text -> client.getKubernetesSerialization().unmarshal(text, JsonNode.class))
           .map(StoreSecret::version);
     } catch (KubernetesClientException e) {
       // Backups go on where the user manages RBAC, and has not added this permission yet.
