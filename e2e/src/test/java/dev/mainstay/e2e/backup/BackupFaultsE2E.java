@@ -71,7 +71,8 @@ class BackupFaultsE2E {
         LONG,
         s -> !s.path("backup").has("runningOn") && !s.path("backup").has("uploadingSince"));
     Backup next = backups.takeNow();
-    assertThat(store.has(next.name())).as("the bucket has %s", next.name()).isTrue();
+    // A backup that is taken beside a slow upload is sent after that.
+    mainstay.awaitEtcd("the bucket has " + next.name(), LONG, _ -> store.has(next.name()));
     assertThat(files(cluster.node(next.node())))
         .noneMatch(name -> name.endsWith(".new") || name.endsWith(".part"));
   }

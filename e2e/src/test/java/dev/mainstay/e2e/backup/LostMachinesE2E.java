@@ -72,7 +72,8 @@ class LostMachinesE2E {
     first.run("grep -q k8s:enc:aescbc:v1:lab /var/lib/etcd/member/snap/db");
     assertThat(first.run(READ_SECRET)).isEqualTo("kept");
     Backup next = new BackupGuide(after).takeNow();
-    assertThat(store.has(next.name())).as("the bucket has %s", next.name()).isTrue();
+    // A backup that is taken beside a slow upload is sent after that.
+    after.awaitEtcd("the bucket has " + next.name(), LONG, _ -> store.has(next.name()));
     after.awaitSettled(3, 1, LONG);
     String oldToken =
         machines
