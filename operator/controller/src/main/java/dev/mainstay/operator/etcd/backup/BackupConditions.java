@@ -181,9 +181,9 @@ public record BackupConditions(
             .toList();
     return nodes.isEmpty()
         ? ""
-        : (" On %s, the history is limited to %d %% of the disk. To keep more, raise"
-                + " spec.backup.maxDiskPercent, or give the backups a disk of their own.")
-            .formatted(Excerpt.cut(String.join(", ", nodes), 253), plan.maxDiskPercent());
+        : (" On %s, the history is limited by spec.backup.maxDiskPercent. To keep more, raise it,"
+                + " or give the backups a disk of their own.")
+            .formatted(Excerpt.cut(String.join(", ", nodes), 253));
   }
 
   private static Optional<String> offsiteProblem(BackupPlanner plan) {
@@ -193,7 +193,14 @@ public record BackupConditions(
           "spec.backup.offsite.secretRef names the Secret %s. Add it to the chart's value backup.secrets."
               .formatted(offsite.secretRef().name()));
     }
-    return Optional.ofNullable(plan.status().offsiteFailure()).map(Failure::message);
+    Failure failure = plan.status().offsiteFailure();
+    if (offsite != null && failure == null && plan.secret() == null) {
+      return Optional.of(
+          ("The operator cannot read the Secret %s, so copies may be encrypted for a replaced key."
+                  + " Create the Secret in Mainstay's namespace. If you manage RBAC, allow get on it.")
+              .formatted(offsite.secretRef().name()));
+    }
+    return Optional.ofNullable(failure).map(Failure::message);
   }
 
   private static String nodeProblem(BackupStatus status) {

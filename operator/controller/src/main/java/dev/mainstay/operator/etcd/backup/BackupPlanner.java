@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * and tools were not checked within two intervals. Beside a slow upload, the pods send nothing.
  *
  * @param request value of the annotation that asks for a backup; null if there is none
- * @param secret of the off-site store; null if there is none
+ * @param secret of the off-site store; null if there is none, or it cannot be read
  */
 public record BackupPlanner(
     String topology,
@@ -268,7 +268,7 @@ public record BackupPlanner(
             .flatMap(n -> Stream.ofNullable(n.provenTools()))
             .distinct()
             .toList(),
-        maxDiskPercent(),
+        Objects.requireNonNullElse(spec.maxDiskPercent(), MAX_DISK_PERCENT),
         secret,
         // A node that has joined after the change of the Secret does not know it.
         status.nodes().stream()
@@ -276,10 +276,6 @@ public record BackupPlanner(
             .flatMap(line -> StoreVersion.parse(line).stream())
             .max(Comparator.comparingLong(StoreVersion::revision))
             .orElse(null));
-  }
-
-  int maxDiskPercent() {
-    return Objects.requireNonNullElse(spec.maxDiskPercent(), MAX_DISK_PERCENT);
   }
 
   private Optional<Hash> hash() {

@@ -38,7 +38,7 @@ public final class FakeBackupPods implements BackupPods {
   boolean refusesPriority;
   boolean refusesData;
   @Nullable String etcdImage;
-  @Nullable StoreVersion secret;
+  @Nullable StoreVersion secret = new StoreVersion("2000-01-01T00:00:00Z", 0, List.of("target"));
   final Map<String, StoreVersion> newerSecrets = new HashMap<>();
   List<String> limitedNodes = List.of();
   final Map<String, String> keyDigests = new HashMap<>();

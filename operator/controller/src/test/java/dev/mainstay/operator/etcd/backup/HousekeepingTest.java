@@ -92,6 +92,22 @@ class HousekeepingTest {
   }
 
   @Test
+  void secretThatCannotBeReadIsReportedWhileCopiesGoOn() {
+    // Given
+    cluster.pods.secret = null;
+
+    // When, Then
+    assertThat(cluster.minutes(3).condition("BackupCurrent"))
+        .startsWith("False OffsiteFailed")
+        .contains("cannot read the Secret bucket", "allow get on it");
+    assertThat(cluster.pods.backups().getLast().secret()).isEqualTo("bucket");
+
+    // When, Then
+    writeSecret(Duration.ZERO);
+    assertThat(cluster.minutes(1).condition("BackupCurrent")).startsWith("True");
+  }
+
+  @Test
   void limitOfTheHistoryIsStatedAndIsNoWarning() {
     // Given
     cluster.pods.limitedNodes = List.of("cp-2");
@@ -99,7 +115,7 @@ class HousekeepingTest {
     // When, Then
     assertThat(cluster.minutes(3).condition("BackupCurrent"))
         .startsWith("True Succeeded")
-        .contains("On cp-2, the history is limited to 10 % of the disk");
+        .contains("On cp-2, the history is limited by spec.backup.maxDiskPercent");
     assertThat(cluster.warnings).isEmpty();
 
     // When, Then

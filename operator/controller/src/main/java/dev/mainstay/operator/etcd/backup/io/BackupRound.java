@@ -244,11 +244,9 @@ final class BackupRound {
   }
 
   private Optional<String> create(Task task, String image, EtcdPod.@Nullable Data data) {
+    var node = backups.nodes().get().stream().filter(n -> n.name().equals(task.node())).findFirst();
     boolean ipv6Only =
-        backups.nodes().get().stream()
-            .filter(node -> node.name().equals(task.node()))
-            .flatMap(node -> node.internalIp().stream())
-            .anyMatch(address -> address.family() == Family.IPV6);
+        node.flatMap(n -> n.internalIp()).filter(ip -> ip.family() == Family.IPV6).isPresent();
     Pod pod =
         new BackupPod(allowed, backups.pullSecrets(), backups.json(), ipv6Only, data)
             .of(topology.getMetadata(), topology.getSpec(), task, image);
@@ -257,8 +255,7 @@ final class BackupRound {
     }
     // Under disk pressure the kubelet admits only critical pods, and this one frees space. At other
     // times it would evict a pod for a critical one, on a node that has its most pods.
-    if (backups.nodes().get().stream()
-        .anyMatch(n -> n.name().equals(task.node()) && n.underPressure())) {
+    if (node.filter(n -> n.underPressure()).isPresent()) {
       Pod critical =
           new PodBuilder(pod)
               .editSpec()

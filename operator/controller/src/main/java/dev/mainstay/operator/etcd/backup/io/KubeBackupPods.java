@@ -46,7 +46,7 @@ public record KubeBackupPods(KubernetesClient client, String namespace) implemen
           .map(text -> client.getKubernetesSerialization().unmarshal(text, JsonNode.class))
           .map(StoreSecret::version);
     } catch (KubernetesClientException e) {
-      // Backups go on where the user manages RBAC, and has not added this permission yet.
+      // Backups go on where the user manages RBAC. BackupCurrent names the missing permission.
       if (e.getCode() == HttpURLConnection.HTTP_FORBIDDEN) {
         return Optional.empty();
       }
