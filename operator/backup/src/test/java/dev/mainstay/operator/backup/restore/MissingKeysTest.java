@@ -79,6 +79,9 @@ class MissingKeysTest {
     assertThat(mock.run("now --yes").refused())
         .contains(kept.toString(), "On each control-plane node");
     assertThat(mock.run("plan " + Cluster.BACKUP).refused()).contains(kept.toString());
+    assertThat(mock.run("plan").succeeded()).contains("Mend that first", "now NAME");
+    assertThat(mock.run("plan " + Cluster.BACKUP + " --ignore-missing-keys").succeeded())
+        .contains("now " + Cluster.BACKUP + " --ignore-missing-keys");
     assertThat(mock.runs()).isTrue();
     assertThat(mock.current()).isEqualTo("original");
     assertThat(mock.run("now --yes --ignore-missing-keys --dry-run").succeeded())

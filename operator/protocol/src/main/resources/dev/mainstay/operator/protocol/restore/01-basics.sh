@@ -66,7 +66,7 @@ Options of now and rebuild:
   --dry-run           Only check.
   --after=TIME|none   Refuse unless this node's data stems from the restore of that time, or from none.
   --gone=ADDRESS      Do not check this former member: another machine has its address.
-  --ignore-missing-keys   Restore a backup although the API server lacks one of its encryption keys.
+  --ignore-missing-keys   Restore a backup although the API server lacks one of its encryption keys. Also for plan.
 
 Variables:
   KUBERNETES_DIR      kubeadm's directory, if it is not /etc/kubernetes.

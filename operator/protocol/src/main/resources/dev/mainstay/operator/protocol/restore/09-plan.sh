@@ -12,7 +12,7 @@ print_steps() {
 }
 
 plan_kubeadm() {
-  local name=${1:-NAME} doubt='' ignore_keys=false keys_of_others=()
+  local name=${1:-NAME} doubt='' keys_of_others=()
   if [[ -z $named ]]; then
     doubt=$(doubt_about "$1")
     [[ -n $doubt || -z $(newer_elsewhere "$1") ]] || doubt="this node's newest one loses more than necessary"
@@ -25,10 +25,10 @@ plan_kubeadm() {
     require_keys "$name"
   elif [[ $name != NAME ]]; then
     # The steps for this member's data are still of use.
-    (require_keys "$name") || true
+    (require_keys "$name") || { name=NAME && say "" "Mend that first, or choose another backup." ""; }
   fi
   say "From a backup:"
-  print_steps "$1" stop "Restore the backup" "now $name"
+  print_steps "$1" stop "Restore the backup" "now $name$option"
   if [[ -f $data/member/snap/db ]]; then
     say "" "Or from this member's data, if the quorum is permanently lost. \"$SELF\" shows which loses less data."
     print_steps '' "stop --for=$(host_of "$client_url")" "Create a new cluster from the data" rebuild
@@ -78,8 +78,15 @@ TEXT
 }
 
 command_plan() {
-  local backup named=${1:-}
-  (($# < 2)) || fail "plan takes at most a backup's name." "See: $SELF help"
+  local argument backup named='' option='' ignore_keys=false
+  for argument; do
+    if [[ $argument == --ignore-missing-keys ]]; then
+      ignore_keys=true option=" $argument"
+    else
+      [[ -z $named ]] || fail "plan takes at most a backup's name." "See: $SELF help"
+      named=$argument
+    fi
+  done
   backup=${named:-$(newest_backup)}
   if [[ -n $named ]]; then
     is_backup "$named" || fail "this node has no backup $named." "$SELF lists the backups."
