@@ -22,8 +22,7 @@ import java.util.stream.Stream;
 public record KeptKeys(Path path, Path backups, String hostPath) {
   private static final String FOR = ".for";
 
-  public void keep(Path config) throws IOException {
-    var content = Files.readAllBytes(config);
+  public void keep(byte[] content) throws IOException {
     var name = Digests.sha256(content);
     DurableFiles.chmod(path, DurableFiles.EXECUTABLE);
     claim(name);

@@ -20,6 +20,7 @@ import dev.mainstay.operator.protocol.backup.StoreVersion;
 import dev.mainstay.operator.protocol.backup.TakeResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Comparator;
@@ -110,7 +111,7 @@ public final class BackupRun {
       if (config != null
           && (order.snapshot() != null
               || folder.neededKeys().contains(keys.fingerprints().get(BackupInfo.ENCRYPTION)))) {
-        kept.keep(config);
+        kept.keep(config.getBytes(StandardCharsets.ISO_8859_1));
       }
       return null;
     } catch (IOException e) {

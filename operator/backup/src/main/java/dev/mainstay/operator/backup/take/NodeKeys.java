@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
  * @param hasManifest whether the API server's manifest, which names the encryption configuration,
  *     is there
  * @param readsPlainText whether the API server accepts data that is not encrypted
- * @param encryptionConfig null if there is none, or it cannot be read
+ * @param encryptionConfig its bytes as ISO 8859-1; null if there is none, or it cannot be read
  */
 record NodeKeys(
     Map<String, String> fingerprints,
     boolean hasManifest,
     boolean readsPlainText,
-    @Nullable Path encryptionConfig) {
+    @Nullable String encryptionConfig) {
   /** For an external etcd. */
   static final NodeKeys NONE = new NodeKeys(Map.of(), false, true, null);
 
-  private static final int MAX_CONFIG_BYTES = 1 << 20;
+  private static final int MAX_FILE_BYTES = 1 << 20;
 
   /** {@code kubernetes}: where the node's /etc/kubernetes is mounted. */
   static NodeKeys read(Path kubernetes, Consumer<String> log) {
@@ -49,12 +49,17 @@ record NodeKeys(
     ClusterKeys.encryptionConfig(kubernetes)
         .ifPresent(file -> files.put(BackupInfo.ENCRYPTION, file));
     var fingerprints = new HashMap<String, String>();
-    boolean readsPlainText = true;
+    String config = null;
     for (var file : files.entrySet()) {
-      try {
-        fingerprints.put(file.getKey(), Digests.sha256(file.getValue()));
+      // One reading, so that the kept file is the one that the backup names.
+      try (var in = Files.newInputStream(file.getValue())) {
+        var content = in.readNBytes(MAX_FILE_BYTES);
+        if (in.read() >= 0) {
+          throw new IOException("the file is larger than 1 MiB");
+        }
+        fingerprints.put(file.getKey(), Digests.sha256(content));
         if (file.getKey().equals(BackupInfo.ENCRYPTION)) {
-          readsPlainText = eachResourceHasIdentity(file.getValue());
+          config = new String(content, ISO_8859_1);
         }
       } catch (IOException e) {
         log.accept("The node has no " + file.getKey() + ": " + e);
@@ -72,8 +77,14 @@ record NodeKeys(
     return new NodeKeys(
         Map.copyOf(fingerprints),
         hasManifest,
-        readsPlainText,
-        fingerprints.containsKey(BackupInfo.ENCRYPTION) ? files.get(BackupInfo.ENCRYPTION) : null);
+        config == null || eachResourceHasIdentity(config),
+        config);
+  }
+
+  /** Without the keys. */
+  @Override
+  public String toString() {
+    return fingerprints.toString();
   }
 
   /** Changes with any of the files; null while the manifest is moved away. */
@@ -131,11 +142,9 @@ record NodeKeys(
         && !readsPlainText;
   }
 
-  private static boolean eachResourceHasIdentity(Path config) throws IOException {
-    try (var in = Files.newInputStream(config)) {
-      var text = new String(in.readNBytes(MAX_CONFIG_BYTES), UTF_8).replaceAll("#.*", "");
-      return fields("identity", text) >= fields("providers", text);
-    }
+  private static boolean eachResourceHasIdentity(String config) {
+    var text = config.replaceAll("#[^\r\n]*", "");
+    return fields("identity", text) >= fields("providers", text);
   }
 
   private static long fields(String name, String yaml) {
