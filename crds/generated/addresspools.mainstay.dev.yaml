@@ -30,11 +30,11 @@ spec:
     - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
       name: Reason
       type: string
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
-      type: date
     - jsonPath: .status.probe.time
       name: Observed
+      type: date
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
       type: date
     name: v1alpha1
     schema:

@@ -36,11 +36,11 @@ spec:
     - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
       name: Ready
       type: string
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
-      type: date
     - jsonPath: .status.probe.time
       name: Observed
+      type: date
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
       type: date
     name: v1alpha1
     schema:
@@ -286,7 +286,7 @@ spec:
                     - RoundRobin
                     type: string
                   closeRedirectPort:
-                    description: "Whether the nodes drop new connections from other machines and from pods to the port to which they redirect spec.port: 9440 for the first endpoint. Otherwise that port also leads to the API, past firewall rules for spec.port. No effect unless spec.port is the API servers' port. Defaults to false."
+                    description: "Whether the nodes refuse new connections from other machines and from pods to the port to which they redirect spec.port: 9440 for the first endpoint. Otherwise that port also leads to the API, past firewall rules for spec.port. No effect unless spec.port is the API servers' port. Defaults to true."
                     type: boolean
                   logConnections:
                     description: Whether HAProxy logs each new connection with the client's address and the API server that gets it. The audit log has only the address of HAProxy's node. Defaults to false.

@@ -30,14 +30,20 @@ spec:
     - jsonPath: ".status.conditions[?(@.type==\"DisruptionAllowed\")].status"
       name: Safe
       type: string
-    - jsonPath: .metadata.creationTimestamp
-      name: Age
+    - jsonPath: ".status.conditions[?(@.type==\"Ready\")].status"
+      name: Ready
+      type: string
+    - jsonPath: .status.protection.backups
+      name: Backups
+      type: string
+    - jsonPath: .status.backup.last.time
+      name: Last-Backup
       type: date
     - jsonPath: .status.probe.time
       name: Observed
       type: date
-    - jsonPath: .status.backup.last.time
-      name: Backup
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
       type: date
     - jsonPath: .status.quorum.learners
       name: Learners
@@ -72,6 +78,19 @@ spec:
       openAPIV3Schema:
         properties:
           spec:
+            default:
+              topology: Stacked
+              stacked:
+                clientPort: 2379
+              probe:
+                intervalSeconds: 2
+              expectations:
+                minFaultTolerance: 1
+                requireZoneTolerance: false
+                allowEven: false
+              actions:
+                mode: Observe
+              paused: false
             properties:
               actions:
                 default:
@@ -91,8 +110,11 @@ spec:
                     type: boolean
                 type: object
               backup:
-                description: "Takes backups, and verifies each with a test restore: docs/backup.md. The chart's value backup.enabled must be true."
+                description: "Backups, each verified with a test restore: docs/backup.md. If unset, they are taken with the defaults wherever Mainstay can take them."
                 properties:
+                  enabled:
+                    description: False turns backups off. Those on the nodes and in the store are not deleted.
+                    type: boolean
                   intervalMinutes:
                     default: 15
                     description: "Minutes between backups. A restore usually loses at most one interval of writes, but can lose more: backups can fail, stop without a quorum, and are at least an hour apart while a voter is missing. See docs/backup-design.md."
@@ -106,7 +128,8 @@ spec:
                     minimum: 2.0
                     type: integer
                   keepDays:
-                    description: "Retention of older backups on each node, in days. They are kept at increasing intervals, as disk space allows. If unset, only the newest backups are retained."
+                    default: 7
+                    description: "Retention of older backups on each node, in days. They are kept at increasing intervals, as disk space allows."
                     maximum: 31.0
                     minimum: 1.0
                     type: integer
@@ -142,7 +165,7 @@ spec:
                 description: Settings for planned node maintenance.
                 properties:
                   guard:
-                    description: "Blocks the drain of a control-plane node until the node can be taken down safely, and until the virtual IPs, etcd's leadership and the load balancers' connections have moved off it. The operator then moves etcd's leadership itself. The chart's value maintenance.enabled must be true."
+                    description: "Blocks the drain of a control-plane node until the node can be taken down safely, and until the virtual IPs, etcd's leadership and the load balancers' connections have moved off it. The operator then moves etcd's leadership itself. If unset, it is on once etcd has had three voters, unless the chart's value maintenance.enabled is false."
                     type: boolean
                 type: object
               expectations:
@@ -224,7 +247,7 @@ spec:
                 - message: spec.external.endpoints must not repeat a url. Remove the second one.
                   rule: "self.endpoints.all(e, self.endpoints.exists_one(f, f.url == e.url))"
               paused:
-                description: "Pauses repairs and Events for this resource, for planned etcd maintenance. With disruption.guard, drains of control-plane nodes wait until the pause ends. Monitoring, backups, status and metrics continue."
+                description: "Pauses repairs and Events for this resource, for planned etcd maintenance. With the drain guard, drains of control-plane nodes wait until the pause ends. Monitoring, backups, status and metrics continue."
                 type: boolean
               probe:
                 default:
@@ -309,13 +332,12 @@ spec:
                       rule: '!has(self.matchExpressions) || size(self.matchExpressions) == 0'
                 type: object
               topology:
+                default: Stacked
                 description: "Where the members run. Stacked: one member on each control-plane node, as kubeadm sets it up. External: on machines that are named in external.endpoints."
                 enum:
                 - External
                 - Stacked
                 type: string
-            required:
-            - topology
             type: object
             x-kubernetes-validations:
             - message: "spec.external is required for topology External, and not allowed otherwise. Set spec.external with endpoints and secretRef for External, or remove it for Stacked."
@@ -325,7 +347,7 @@ spec:
               observedGeneration: -1
             properties:
               backup:
-                description: Backup status; only with spec.backup.
+                description: Backup status; absent while none are taken.
                 properties:
                   comparison:
                     description: The last comparison of backups from two members.
@@ -498,6 +520,29 @@ spec:
                           description: When a backup was last attempted on the node.
                           maxLength: 40
                           type: string
+                        certificates:
+                          description: The certificate and the CA in the node's /etc/kubernetes that expire first; absent if they were not read.
+                          items:
+                            properties:
+                              notAfter:
+                                description: When it expires.
+                                maxLength: 40
+                                type: string
+                              notBefore:
+                                description: When it became valid.
+                                maxLength: 40
+                                type: string
+                              path:
+                                description: Path of the file.
+                                maxLength: 128
+                                type: string
+                            required:
+                            - notAfter
+                            - notBefore
+                            - path
+                            type: object
+                          maxItems: 2
+                          type: array
                         checkedTime:
                           description: When a pod last checked the node's backup directory.
                           maxLength: 40
@@ -1334,6 +1379,31 @@ spec:
                 required:
                 - time
                 type: object
+              protection:
+                description: Whether backups and the drain guard work.
+                properties:
+                  backups:
+                    description: "Working, Failing, Off, Starting before the first backup, or Unknown while no operator checks."
+                    maxLength: 16
+                    type: string
+                  backupsMessage:
+                    description: "Why backups are off or fail, and what to do."
+                    maxLength: 2048
+                    type: string
+                  guardFailingSince:
+                    description: Since when the drain guard has not worked.
+                    maxLength: 40
+                    type: string
+                  hadThreeVoters:
+                    description: "Whether etcd has had three voters. From then on, the drain guard is on by default."
+                    type: boolean
+                  noBackupSince:
+                    description: Since when backups have been on without a verified one.
+                    maxLength: 40
+                    type: string
+                required:
+                - backups
+                type: object
               quorum:
                 description: Quorum and fault tolerance.
                 properties:
@@ -1588,8 +1658,6 @@ spec:
                 maxItems: 16
                 type: array
             type: object
-        required:
-        - spec
         type: object
     served: true
     storage: true

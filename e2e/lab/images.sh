@@ -187,7 +187,7 @@ case $1 in
   toolbox) build mainstay/toolbox:dev toolbox --site "$work/ca-certificates.crt" ;;
   ansible | browser | vm) build "mainstay/lab-$1:dev" "$1" ;;
   network-managers)
-    build "mainstay/lab-$1:dev" "$1" --build-arg "MAINSTAY_IMAGE=$(docker image inspect -f '{{.Id}}' mainstay/mainstay:dev)"
+    build "mainstay/lab-$1:dev" "$1" --build-arg "MAINSTAY_IMAGE=$(docker image inspect -f '{{.Id}}' mainstay.invalid/mainstay:dev)"
     ;;
   kube-vip | peers | service-peers)
     build_with_go mainstay/lab-kube-vip:dev kube-vip

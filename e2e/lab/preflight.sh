@@ -114,7 +114,7 @@ fi
 if [[ $purpose == image ]]; then
   check_engine_for_image
   check_memory 2
-  check_disks mainstay/mainstay:dev 3 1
+  check_disks mainstay.invalid/mainstay:dev 3 1
 elif [[ $purpose != verify && $system == Linux ]]; then
   check_engine_for_lab
   check_memory 8

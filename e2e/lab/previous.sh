@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Makes chart and image of the version from which OperatorUpgradeE2E upgrades: the chart below
-# e2e/target/lab/previous, the image as mainstay/mainstay:previous-COMMIT.
+# e2e/target/lab/previous, the image as mainstay.invalid/mainstay:previous-COMMIT.
 # MAINSTAY_PREVIOUS names a version of e2e/versions.txt, a commit or a tag. The default is the last version there.
 set -euo pipefail
 # shellcheck source=/dev/null
@@ -25,7 +25,7 @@ wanted=${MAINSTAY_PREVIOUS:-$(awk '/^[0-9]/ {last = $1} END {print last}' e2e/ve
 listed=$(awk -v version="$wanted" '$1 == version {print $2}' e2e/versions.txt)
 commit=$(git rev-parse --quiet --verify "${listed:-$wanted}^{commit}") ||
   die 3 "this clone does not have $wanted. Compare MAINSTAY_PREVIOUS with e2e/versions.txt, or run: git fetch --unshallow"
-image=mainstay/mainstay:previous-${commit:0:8}
+image=mainstay.invalid/mainstay:previous-${commit:0:8}
 folder=$ROOT/e2e/target/lab/previous
 rm -rf "$folder"
 mkdir -p "$folder"

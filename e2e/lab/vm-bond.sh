@@ -6,5 +6,5 @@ set -euo pipefail
 
 say "Linux $(uname -r)"
 step "load Mainstay's image" timeout 600 docker load --input images/mainstay.tar
-bash check/container.sh mainstay/mainstay:dev bond.sh
+bash check/container.sh mainstay.invalid/mainstay:dev bond.sh
 say PASSED

@@ -81,7 +81,7 @@ step "load the node's image" timeout 600 docker load --input images/node.tar
 step "start the node" start_node
 step "kubeadm init" on_node env "LAB_ADDRESS=$ADDRESS" "LAB_SANS=$VIP" lab-kubeadm init
 step "helm install" on_node helm install mainstay /helm/mainstay --namespace mainstay-system --create-namespace \
-  --wait --timeout 5m
+  --set-string image.repository=mainstay.invalid/mainstay,image.tag=dev --wait --timeout 5m
 docker cp cp-1:/etc/kubernetes/pki/ca.crt .
 ! virtual_ip_answers || die 1 "$VIP answers before Mainstay has it"
 step "create the endpoint" create_endpoint

@@ -27,7 +27,7 @@ if [[ $test == bond ]]; then
 else
   docker save -o "$out/images/node.tar" mainstay/lab-node:dev
 fi
-docker save -o "$out/images/mainstay.tar" mainstay/mainstay:dev
+docker save -o "$out/images/mainstay.tar" mainstay.invalid/mainstay:dev
 tar -c e2e/lab operator/images helm -C "$out" images | docker cp - "$vm:/guest/home/tester"
 docker cp "$LAB/vm-$test.sh" "$vm:/guest/home/tester/e2e/lab/vm-guest.sh" # which test.service starts
 

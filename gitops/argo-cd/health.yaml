@@ -23,6 +23,11 @@ data:
     if obj.status.failover ~= nil and available ~= nil and available.status == "False" then
       return { status = "Degraded", message = available.message }
     end
+    -- Backups and the drain guard go on during a pause, and so does their failure.
+    local ready = conditions["Ready"]
+    if ready ~= nil and (ready.reason == "BackupsFailing" or ready.reason == "GuardFailing") then
+      return { status = "Degraded", message = ready.message }
+    end
     -- The first of these that is true decides.
     local rules = {
       { "Stalled", "True", "Degraded" },

@@ -1,4 +1,4 @@
-# Monitors etcd's quorum and fault tolerance.
+# Watches etcd's quorum, backs it up, and guards drains.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

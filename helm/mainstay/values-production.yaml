@@ -1,18 +1,11 @@
-# The values for samples/production.yaml. Add image.repository and image.tag. See docs/production.md.
+# What a production cluster should add to the defaults, which have the backups and all guards. Each part needs a
+# choice of yours, so remove its comment signs. See docs/production.md.
 
-# The operator may take backups of etcd.
-backup:
-  enabled: true
+# The Secret of the bucket for the off-site copy. samples/production.yaml names it too.
+# backup:
+#   secrets: [etcd-backup]
 
-# The operator may guard drains and move a slow leader. It repairs nothing else unless an EtcdTopology has the mode Repair.
-maintenance:
-  enabled: true
-
-# Refuses a Service that would take a port of the control plane on a virtual IP, or on a control-plane node's own address.
-serviceGuard:
-  enabled: true
-  nodeAddresses: true
-
-# Refuses to delete Mainstay's namespace, which would remove the virtual IPs.
-deletionGuard:
-  enabled: true
+# For the Prometheus operator. kube-prometheus-stack selects by the name of its own release.
+# monitors: {enabled: true, labels: {release: prometheus}}
+# alerts: {enabled: true, labels: {release: prometheus}}
+# dashboards: {enabled: true}

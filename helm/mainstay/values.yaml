@@ -1,15 +1,15 @@
 # Every value is described in values.schema.json; an unknown or misspelt one is rejected.
 
-# The image of the operator and of the data plane. Each of the two values overrides that of operator.image
-# and dataplane.image, unless it is empty. A digest there overrides this tag.
+# The image of the operator and of the data plane, which you have to name. Each of the two values overrides that of
+# operator.image and dataplane.image, unless it is empty. A digest there overrides this tag.
 image:
   repository: ""
   tag: ""
 
 operator:
   image:
-    repository: mainstay/mainstay
-    tag: dev
+    repository: ""
+    tag: ""
     digest: ""
     pullPolicy: IfNotPresent
   # The operator's status page and HTTP endpoints, on the network of every control-plane node.
@@ -39,8 +39,8 @@ dataplane:
   # The same image. An upgrade of the operator can replace the data plane's pods even if this tag stays,
   # because the operator writes their template.
   image:
-    repository: mainstay/mainstay
-    tag: dev
+    repository: ""
+    tag: ""
     digest: ""
     pullPolicy: IfNotPresent
     # Its containers may change the nodes' network. A resource may name another tag or digest of the
@@ -62,14 +62,14 @@ kubernetesService:
 serviceGuard:
   # Refuses a Service whose externalIPs would take a port of the control plane on a virtual IP, and so
   # cut the nodes off from the API. See docs/security.md.
-  enabled: false
+  enabled: true
   # With enabled, also refuses such a port on a control-plane node's own address.
-  nodeAddresses: false
+  nodeAddresses: true
 
 deletionGuard:
-  # Refuses to delete the release's namespace, which would remove the virtual IPs. The policy stays after
-  # helm uninstall, and when you turn this off. See docs/install.md.
-  enabled: false
+  # Refuses to delete the release's namespace, which would remove the virtual IPs, and the account of
+  # their health checks. The policy stays after helm uninstall. See docs/install.md.
+  enabled: true
 
 addressPools:
   # Lets an AddressPool assign addresses to Services of type LoadBalancer. The operator may then read all
@@ -114,9 +114,9 @@ etcd:
   secrets: []
 
 backup:
-  # Lets an EtcdTopology have spec.backup. The operator may then read the pods
-  # of kube-system. See docs/backup.md.
-  enabled: false
+  # Lets the operator back up the etcd of each EtcdTopology, and read the pods of kube-system
+  # for that. See docs/backup.md.
+  enabled: true
   # On every control-plane node, for root only. A disk other than etcd's is better.
   hostPath: /var/lib/mainstay/etcd
   # An image of etcd, for an etcd that is not a static pod, or whose own image cannot restore.
@@ -128,10 +128,9 @@ backup:
   keys: true
 
 maintenance:
-  # Lets an EtcdTopology have spec.disruption.guard, spec.actions.moveSlowLeader and
-  # spec.actions.mode Repair. The operator may then
-  # create PodDisruptionBudgets in its namespace, and changes etcd as these fields specify.
-  enabled: false
+  # Lets the operator guard drains, with PodDisruptionBudgets in its namespace, and change etcd as
+  # spec.actions of an EtcdTopology asks. See docs/maintenance.md.
+  enabled: true
 
 monitors:
   # PodMonitors of the Prometheus operator, for the metrics of the operator and of the nodes. They

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the image of all containers from this checkout and the jars that Maven has built.
 #
-#   build.sh [IMAGE]      default mainstay/mainstay:dev
+#   build.sh [IMAGE]      default mainstay.invalid/mainstay:dev
 #
 # PLATFORM=linux/amd64 or linux/arm64 chooses the architecture. NO_CACHE=1 pulls the base, and installs Debian's packages anew.
 # NO_AOT=1 leaves out the AOT caches, whose training can be too slow under emulation.

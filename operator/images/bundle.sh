@@ -17,7 +17,7 @@ cat <<TEXT
 $file has the image for $(platform_of "$image") ($(du -h "$file" | cut -f1)). On each control-plane node:
   ctr -n k8s.io images import $(basename "$file")
 or, with CRI-O:
-  skopeo copy docker-archive:$(basename "$file") containers-storage:docker.io/$image
+  skopeo copy docker-archive:$(basename "$file") containers-storage:$image
 Then follow docs/production.md, with this option for the image:
-  --set-string image.repository=docker.io/${image%:*},image.tag=${image##*:}
+  --set-string image.repository=${image%:*},image.tag=${image##*:}
 TEXT

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# manifest.sh IMAGE VIRTUAL_IP [VALUES [DIRECTORY]]: writes the production setup as two files for kubectl. It asks no cluster.
+# manifest.sh IMAGE VIRTUAL_IP [VALUES [DIRECTORY]]: writes the default installation as two files for kubectl. It asks no cluster.
 # manifest.sh --release CHART PREFIX: the same for release.sh, with that chart's image and the placeholder VIRTUAL_IP.
 # The status is 3 if there is no Helm.
 set -euo pipefail
@@ -43,12 +43,11 @@ check_address() {
       "the control-plane nodes' subnet."
 }
 
+options=(--namespace "$namespace")
 if [[ ${1:-} == --release ]]; then
   chart=$2 prefix=$3 address=VIRTUAL_IP values=
-  options=(--values "$chart/values-production.yaml")
 else
   chart=helm/mainstay prefix=${4:-dist/manifests}/mainstay address=${2:-} values=${3:-}
-  options=(--values "$chart/values-production.yaml")
   use_image "${1:-}"
   check_address "$address"
   if [[ -n $values ]]; then
@@ -64,7 +63,7 @@ if ! helm=$(PATH=$PATH:$PWD/e2e/target/bin command -v helm); then
 fi
 # Without a cluster, Helm assumes the Kubernetes of its own build, which may be too old for the chart.
 kubernetes=$(sed -n 's/^kubeVersion: ">=\([0-9.]*\).*/\1/p' "$chart/Chart.yaml")
-if ! objects=$("$helm" template mainstay "$chart" --namespace $namespace --kube-version "$kubernetes" "${options[@]}"); then
+if ! objects=$("$helm" template mainstay "$chart" --kube-version "$kubernetes" "${options[@]}"); then
   refuse "Helm could not render the chart, so nothing was written. Correct what it names above${values:+ in VALUES \"$values\"}."
 fi
 
@@ -84,6 +83,6 @@ $objects
 TEXT
 {
   echo "# Apply this file when the CRDs of ${prefix##*/}-operator.yaml are established. See docs/manifests.md."
-  sed "s/VIRTUAL_IP/$address/; s/ The chart needs values-production.yaml.//" "$chart/samples/production.yaml"
+  sed "s/VIRTUAL_IP/$address/" "$chart/samples/mainstay.yaml"
 } >"$prefix-resources.yaml"
 echo "Wrote $prefix-operator.yaml and $prefix-resources.yaml. docs/manifests.md says how to apply them."

@@ -21,7 +21,7 @@ platform_of() { docker image inspect -f '{{.Os}}/{{.Architecture}}' "$1" 2>/dev/
 # An image of another architecture has a tag of its own, so that lab and tests never run it.
 local_image() {
   check_platform || return
-  if platform_is_foreign; then echo "mainstay/mainstay:dev-${platform#*/}"; else echo mainstay/mainstay:dev; fi
+  if platform_is_foreign; then echo "mainstay.invalid/mainstay:dev-${platform#*/}"; else echo mainstay.invalid/mainstay:dev; fi # no registry can have that name
 }
 
 # Prints the name of the base image, once the engine has it and can run it. Pulling debian:trixie-slim for another

@@ -44,9 +44,9 @@ cat <<TEXT
 Pushed $registry/mainstay:$tag for $built. PLATFORM chooses linux/amd64 or linux/arm64.
 Install it, with your virtual IP in place of 172.30.0.100 (docs/production.md has the steps before and after):
   helm install mainstay helm/mainstay --namespace mainstay-system --create-namespace \\
-    -f helm/mainstay/values-production.yaml --set-string image.repository=$registry/mainstay,image.tag=$tag
+    --set-string image.repository=$registry/mainstay,image.tag=$tag
   kubectl label --overwrite namespace mainstay-system pod-security.kubernetes.io/enforce=privileged
-  sed 's/VIRTUAL_IP/172.30.0.100/' helm/mainstay/samples/production.yaml >mainstay.yaml
+  sed 's/VIRTUAL_IP/172.30.0.100/' helm/mainstay/samples/mainstay.yaml >mainstay.yaml
   kubectl apply -f mainstay.yaml
 Or upgrade to it, which keeps your other values:
   helm upgrade mainstay helm/mainstay --namespace mainstay-system --reset-then-reuse-values \\

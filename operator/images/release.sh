@@ -39,9 +39,10 @@ docker run --rm --entrypoint cat "$built" /opt/java/debian-package \
 echo "chart"
 cp -r helm/mainstay "$staged/mainstay"
 sed -i "s/^version: .*/version: $version/; s/^appVersion: .*/appVersion: \"$version\"/" "$staged/mainstay/Chart.yaml"
-sed -i "s|repository: mainstay/mainstay|repository: $registry/mainstay|; s/tag: dev\$/tag: \"$version\"/" \
+sed -i "s|^    repository: \"\"|    repository: $registry/mainstay|; s/^    tag: \"\"/    tag: \"$version\"/" \
   "$staged/mainstay/values.yaml"
-sed -i "s|\"mainstay/mainstay\"|\"$registry/mainstay\"|; s/\`\"dev\"\`/\`\"$version\"\`/" "$staged/mainstay/README.md"
+sed -i -E "/^. .(operator|dataplane).image.repository/s|\"\"|\"$registry/mainstay\"|; /^. .(operator|dataplane).image.tag/s/\"\"/\"$version\"/" \
+  "$staged/mainstay/README.md"
 tar -C "$staged" --sort=name --owner=0 --group=0 --numeric-owner -czf "$dist/mainstay-$version.tgz" mainstay
 
 echo "manifests"

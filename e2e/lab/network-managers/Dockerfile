@@ -6,6 +6,6 @@ RUN apt-get update \
     && rm -rf /var/lib/apt/lists/*
 # Its id, so that images.sh builds this image again when that one has changed.
 ARG MAINSTAY_IMAGE
-COPY --from=mainstay/mainstay:dev /opt/java /opt/java
-COPY --from=mainstay/mainstay:dev /app /app
-COPY --from=mainstay/mainstay:dev /usr/local /usr/local
+COPY --from=mainstay.invalid/mainstay:dev /opt/java /opt/java
+COPY --from=mainstay.invalid/mainstay:dev /app /app
+COPY --from=mainstay.invalid/mainstay:dev /usr/local /usr/local

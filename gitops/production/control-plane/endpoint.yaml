@@ -4,9 +4,6 @@ kind: ControlPlaneEndpoint
 metadata:
   name: main
 spec:
-  loadBalancer:
-    # Port 9440 would be a second way to the API. See docs/ports.md.
-    closeRedirectPort: true
   virtualIPs:
   # Change it: a free address of the control-plane nodes' subnet, outside every DHCP range.
   - address: "VIRTUAL_IP"

@@ -1,4 +1,4 @@
-# Watches etcd, takes backups with a week's retention, and guards drains.
+# Watches etcd, backs it up and guards drains, with what needs a choice.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:
@@ -6,11 +6,9 @@ metadata:
 spec:
   topology: Stacked
   backup:
-    intervalMinutes: 15
-    keep: 8
     keepDays: 7
-  disruption:
-    guard: true
+    # Create the Secret first, and list it in the chart's backup.secrets. See docs/production.md.
+    # offsite: {secretRef: {name: etcd-backup}}
   actions:
     # Moves etcd's leadership off a member with a slow disk. See docs/slow-members.md.
     moveSlowLeader: true

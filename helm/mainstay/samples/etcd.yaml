@@ -1,5 +1,4 @@
-# Monitors etcd's quorum and fault tolerance.
-# Applied over production.yaml, it turns backups and the drain guard off.
+# Watches etcd's quorum, backs it up, and guards drains.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

@@ -1,12 +1,9 @@
-# A virtual IP, backups with a week's retention, and the drain guard. The chart needs values-production.yaml.
+# mainstay.yaml with what needs a choice: the off-site copy, and the move of a slow leader.
 apiVersion: mainstay.dev/v1alpha1
 kind: ControlPlaneEndpoint
 metadata:
   name: main
 spec:
-  loadBalancer:
-    # Port 9440 would be a second way to the API. See docs/ports.md.
-    closeRedirectPort: true
   virtualIPs:
   # A free address of the control-plane nodes' subnet, outside every DHCP range.
   - address: "VIRTUAL_IP"
@@ -18,11 +15,9 @@ metadata:
 spec:
   topology: Stacked
   backup:
-    intervalMinutes: 15
-    keep: 8
     keepDays: 7
-  disruption:
-    guard: true
+    # Create the Secret first, and list it in the chart's backup.secrets. See docs/production.md.
+    # offsite: {secretRef: {name: etcd-backup}}
   actions:
     # Moves etcd's leadership off a member with a slow disk. See docs/slow-members.md.
     moveSlowLeader: true

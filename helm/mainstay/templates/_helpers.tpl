@@ -48,10 +48,15 @@ repository, if it names one: a first part with a dot or a port, or localhost. */
 {{- if regexMatch ":[^/]*$|//|/$" ($shared.repository | default "") -}}
 {{- fail (printf "image.repository is %q, but takes only registry and name, such as registry.example.com/mainstay. Leave out any https://, and put the tag into image.tag." $shared.repository) -}}
 {{- end -}}
-{{- include "mainstay.imageName" (list $root (dict
+{{- $image := dict
   "repository" ($shared.repository | default $own.repository)
   "tag" ($shared.tag | default $own.tag)
-  "digest" $own.digest)) -}}
+  "digest" $own.digest -}}
+{{- if not (and $image.repository (or $image.tag $image.digest)) -}}
+{{- fail "Name Mainstay's image, because there is no public one: --set-string image.repository=REGISTRY/mainstay,image.tag=TAG. make push and make bundle build it, and print these values." -}}
+{{- else -}}
+{{- include "mainstay.imageName" (list $root $image) -}}
+{{- end -}}
 {{- end }}
 
 {{/* Names of the global pull secrets, given as names or as objects, and of the chart's own, as JSON. */}}

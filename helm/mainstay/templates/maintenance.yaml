@@ -1,6 +1,6 @@
 {{- if (.Values.maintenance).enabled }}
 # It owns the drain guard's budgets, and they own its pods. So Kubernetes frees all drains when the chart
-# is removed, rolled back, or upgraded without this value. The operator's DaemonSet would outlive the last two.
+# is removed, rolled back, or upgraded with this value off. The operator's DaemonSet would outlive the last two.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -30,15 +30,18 @@ rules:
 - apiGroups: [networking.k8s.io]
   resources: [servicecidrs]
   verbs: [list]
+# A pool's status also says that pools are turned off.
+- apiGroups: [mainstay.dev]
+  resources: [addresspools]
+  verbs: [list]
+- apiGroups: [mainstay.dev]
+  resources: [addresspools/status]
+  verbs: [patch]
 {{- if (.Values.addressPools).enabled }}
 # Patch: the finalizer that keeps a pool while Services have its addresses.
 - apiGroups: [mainstay.dev]
   resources: [addresspools]
-  verbs: [get, list, watch, patch]
-# Server-side apply of what was observed.
-- apiGroups: [mainstay.dev]
-  resources: [addresspools/status]
-  verbs: [patch]
+  verbs: [get, watch, patch]
 # Which Services ask for an address, and their ports. Their spec and metadata are never written.
 - apiGroups: [""]
   resources: [services]

@@ -25,7 +25,7 @@ spec:
   loadBalancer:
     algorithm: LeastConnections # or RoundRobin, PreferLocal
     maxConnections: 8000        # of each of the two HAProxy processes of a node
-    closeRedirectPort: false    # true drops direct connections to port 9440
+    closeRedirectPort: true     # false allows direct connections to port 9440
     logConnections: false       # true logs the client and the API server of each connection
     timeouts:
       connectMillis: 500
@@ -34,7 +34,7 @@ spec:
   haproxyKeepalived:
     virtualRouterId: 51
     images:                     # no default: the image that the chart names
-      haproxy: mainstay/mainstay:dev
-      keepalived: mainstay/mainstay:dev
+      haproxy: mainstay.invalid/mainstay:dev
+      keepalived: mainstay.invalid/mainstay:dev
   kubernetesService: APIServers # or VirtualIP: pods use the first virtual IP (docs/kubernetes-service.md)
   paused: false

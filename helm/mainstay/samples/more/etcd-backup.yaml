@@ -1,5 +1,4 @@
-# etcd.yaml with backups with a week's retention. It needs the chart's value backup.enabled=true.
-# Applied over production.yaml, it turns the drain guard off.
+# etcd.yaml with the default schedule of its backups.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

@@ -1,6 +1,4 @@
-# etcd.yaml with the drain guard: the drain of a control-plane node completes only when the node can be
-# taken down. It needs the chart's value maintenance.enabled=true.
-# Applied over production.yaml, it turns backups off.
+# etcd.yaml with the drain guard also where etcd has never had three voters.
 apiVersion: mainstay.dev/v1alpha1
 kind: EtcdTopology
 metadata:

@@ -101,7 +101,19 @@ data:
       one:set_ready()
     end
 
+    -- The ACL exists only if haproxy.cfg closes its port on the nodes' own addresses.
+    local function list_nodes(list)
+      for _, entry in ipairs(applied) do
+        pcall(core.del_acl, "virt@nodes", entry.address)
+      end
+      for _, entry in ipairs(list) do
+        pcall(core.del_acl, "virt@nodes", entry.address) -- after an attempt that has failed
+        pcall(core.add_acl, "virt@nodes", entry.address)
+      end
+    end
+
     local function apply(list)
+      list_nodes(list)
       local changed, listed = {}, {}
       for _, entry in ipairs(list) do
         listed[entry.name] = true

@@ -19,7 +19,7 @@ items:
   metadata: {name: migrate, namespace: shop}
   spec:
     suspend: true
-    template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: "mainstay/mainstay:dev"}]}}
+    template: {spec: {restartPolicy: Never, containers: [{name: migrate, image: "mainstay.invalid/mainstay:dev"}]}}
 - apiVersion: v1
   kind: Pod
   metadata: {name: alone, namespace: shop}
@@ -29,7 +29,7 @@ items:
     tolerations: [{operator: Exists}]
     terminationGracePeriodSeconds: 1
     securityContext: {runAsUser: 0}
-    containers: [&sleep {name: main, image: "mainstay/mainstay:dev", imagePullPolicy: Never, command: [sleep, 1d]}]
+    containers: [&sleep {name: main, image: "mainstay.invalid/mainstay:dev", imagePullPolicy: Never, command: [sleep, 1d]}]
 - apiVersion: apps/v1
   kind: StatefulSet
   metadata: {name: db, namespace: shop}

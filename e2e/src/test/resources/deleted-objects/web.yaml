@@ -17,7 +17,7 @@ items:
       spec: &pod
         tolerations: [{operator: Exists}]
         terminationGracePeriodSeconds: 1
-        containers: [{name: main, image: "mainstay/mainstay:dev", imagePullPolicy: Never, command: [sleep, 1d]}]
+        containers: [{name: main, image: "mainstay.invalid/mainstay:dev", imagePullPolicy: Never, command: [sleep, 1d]}]
 - apiVersion: apps/v1
   kind: Deployment
   metadata: {name: stuck, namespace: web}

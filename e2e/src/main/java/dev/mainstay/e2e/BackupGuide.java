@@ -5,7 +5,6 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Store;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -31,17 +30,6 @@ public final class BackupGuide {
     this.restorePage = new Guide("restore.md", cluster);
   }
 
-  /** Turns backups on, and waits until every node has the script. */
-  public void turnOn() {
-    turnOn(Checkout.root().resolve(Guide.CHART));
-  }
-
-  /** The same with the chart in another folder. */
-  public void turnOn(Path chart) {
-    var _ = guide.run(guide.block("Turn backups on"), guide.nodeWithChart(chart));
-    awaitIdle();
-  }
-
   /** Names the store, waits for the first copy there, and returns the private key. */
   public String addStore(Store store) {
     LabNode node = guide.nodeWithChart();
@@ -53,7 +41,7 @@ public final class BackupGuide {
     return guide.run("cat key.txt", node) + "\n";
   }
 
-  /** The first backup is followed by a second one at once, which compares two members. */
+  /** Waits until every node has the script. A second backup follows the first one at once. */
   public void awaitIdle() {
     mainstay.replicas().awaitRolledOut();
     mainstay.awaitEtcd(
@@ -61,6 +49,7 @@ public final class BackupGuide {
         LIMIT,
         s ->
             s.at("/backup/nodes").size() == cluster.controlPlaneNodes().size()
+                && s.at("/backup/last").isObject()
                 && s.at("/backup/runningOn").isMissingNode());
   }
 

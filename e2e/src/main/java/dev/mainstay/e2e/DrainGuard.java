@@ -11,9 +11,6 @@ import java.util.stream.Stream;
 
 /** The drain guard of an EtcdTopology, as an administrator sees it. */
 public record DrainGuard(Mainstay mainstay, String topology) {
-  /** The chart value that gives the operator the guard's rights. */
-  public static final String RIGHTS = "maintenance.enabled=true";
-
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -21,7 +18,7 @@ public record DrainGuard(Mainstay mainstay, String topology) {
     this(mainstay, "main");
   }
 
-  /** Creates the EtcdTopology "main" with the guard. The chart needs {@link #RIGHTS}. */
+  /** Creates the EtcdTopology "main" with the guard. */
   public void create() {
     mainstay.cluster().apply(Checkout.sample("more/etcd-drain-guard.yaml"));
     var _ =
@@ -30,23 +27,24 @@ public record DrainGuard(Mainstay mainstay, String topology) {
             disruption -> disruption.at("/guard/reason").asText().equals("Guarded"));
   }
 
-  /** Follows {@code docs/maintenance.md}, and then waits like {@link #awaitIdle}. */
+  /** Asks for the guard, and then waits like {@link #awaitIdle}. */
   public void turnOn() {
-    var guide = new Guide("maintenance.md", mainstay.cluster());
-    String commands = guide.block("Turn the guard on").replaceAll("\\bmain\\b", topology);
-    var _ = guide.run(commands, guide.nodeWithChart());
-    mainstay.replicas().awaitRolledOut();
+    set(true);
     awaitIdle();
   }
 
-  /** Removes the field, and waits until the pods and budgets are gone. The rights stay. */
+  /** Opts out, and waits until the pods and budgets are gone. The rights stay. */
   public void turnOff() {
+    set(false);
+    awaitObjects("nothing is left of the guard", List::isEmpty);
+  }
+
+  private void set(boolean on) {
+    String patch = "spec: {disruption: {guard: %s}}".formatted(on);
     mainstay
         .cluster()
-        .kubectl(
-            "patch", "etcdtopo", topology, "--type=merge", "-p", "{\"spec\":{\"disruption\":null}}")
+        .kubectl("patch", "etcdtopo", topology, "--type=merge", "-p", patch)
         .orThrow("patch etcdtopo " + topology);
-    awaitObjects("nothing is left of the guard", List::isEmpty);
   }
 
   /** Waits until every control-plane node is guarded and safe, and no drain is known. */

@@ -50,8 +50,25 @@ public record Helm(KubeadmCluster cluster, String namespace, Path chart, String 
                     "4m"),
                 Stream.concat(
                     wait ? Stream.of("--wait") : Stream.empty(),
-                    Stream.of(values).flatMap(value -> Stream.of("--set", value))))
+                    Stream.concat(image(Mainstay.IMAGE), Stream.of(values))
+                        .flatMap(value -> Stream.of("--set", value))))
             .toArray(String[]::new));
+  }
+
+  /** The values that name an image. A test can override each of them. */
+  public static Stream<String> image(String name) {
+    int colon = name.lastIndexOf(':');
+    return Stream.of("operator", "dataplane")
+        .flatMap(
+            part ->
+                Stream.of(
+                    part + ".image.repository=" + name.substring(0, colon),
+                    part + ".image.tag=" + name.substring(colon + 1)));
+  }
+
+  /** Does not wait. The first revision is 1. */
+  public void rollBack(int revision) {
+    var _ = run(Duration.ofMinutes(3), "rollback", RELEASE, String.valueOf(revision));
   }
 
   /** Changes these values of the release and keeps the others. Does not wait. */

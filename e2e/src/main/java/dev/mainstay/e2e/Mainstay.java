@@ -33,11 +33,8 @@ public final class Mainstay {
   public static final String NAMESPACE = "mainstay-system";
   public static final int PORT = 6443;
 
-  /** The chart value that keeps Services off the control plane's ports. */
-  public static final String SERVICE_GUARD = "serviceGuard.enabled=true";
-
   /** The image of the operator and of the data plane. */
-  public static final String IMAGE = "mainstay/mainstay:dev";
+  public static final String IMAGE = "mainstay.invalid/mainstay:dev";
 
   /** Images that the cluster needs before the chart is installed. */
   public static final List<String> IMAGES = List.of(IMAGE);

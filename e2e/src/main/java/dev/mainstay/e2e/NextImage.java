@@ -5,7 +5,7 @@ import dev.mainstay.e2e.lab.LabNode;
 
 /** A second name for Mainstay's image. Changing to it replaces all pods of the data plane. */
 public final class NextImage {
-  public static final String NAME = "mainstay/mainstay:e2e-next";
+  public static final String NAME = "mainstay.invalid/mainstay:e2e-next";
 
   private NextImage() {}
 

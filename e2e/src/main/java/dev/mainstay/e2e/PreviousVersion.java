@@ -25,40 +25,20 @@ public record PreviousVersion(String commit, String version) {
     }
   }
 
-  /** It has no pools, no backups and no lifetimes of addresses, and it redirects by NAT. */
-  public boolean isFirst() {
-    return version.equals("0.1.0");
-  }
-
-  public boolean poolCrashesOldNft() {
-    return version.equals("0.2.0");
-  }
-
-  /** Version 0.6.0 has added {@code status.warnings}. */
-  public boolean writesWarnings() {
-    return !version.matches("0\\.[1-5]\\..+");
-  }
-
   public String image() {
-    return "mainstay/mainstay:" + tag();
+    return "mainstay.invalid/mainstay:" + tag();
   }
 
   public Path chart() {
     return FOLDER.resolve("helm/mainstay");
   }
 
-  public Mainstay install(KubeadmCluster cluster) {
+  /** {@code values}: one {@code --set} argument each. */
+  public Mainstay install(KubeadmCluster cluster, String... values) {
     return Mainstay.installFrom(
-        chart(), cluster, values("operator.image.tag=" + tag(), "dataplane.image.tag=" + tag()));
-  }
-
-  /** Returns these chart values, and those that turn on the features that this version has. */
-  public String[] values(String... others) {
-    return isFirst()
-        ? others
-        : Stream.concat(
-                Stream.of("addressPools.enabled=true", "backup.enabled=true"), Stream.of(others))
-            .toArray(String[]::new);
+        chart(),
+        cluster,
+        Stream.concat(Helm.image(image()), Stream.of(values)).toArray(String[]::new));
   }
 
   public String tag() {

@@ -11,6 +11,7 @@ import dev.mainstay.e2e.clients.RealClients;
 import dev.mainstay.e2e.clients.Route;
 import dev.mainstay.e2e.clients.Watch;
 import dev.mainstay.e2e.failover.SwitchoverE2E;
+import dev.mainstay.e2e.install.DefaultProtections;
 import dev.mainstay.e2e.lab.ConnectionProbe;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
@@ -46,6 +47,7 @@ class StoryE2E {
   private KubeadmCluster cluster;
   private Mainstay mainstay;
   private ServiceSteps service;
+  private long installing;
 
   /** Gets the virtual IP and the Service's address, and then dies. */
   private LabNode victim;
@@ -57,6 +59,7 @@ class StoryE2E {
   void start() {
     SharedCluster.remove();
     cluster = Mainstay.threeNodes(NAME).start();
+    installing = System.nanoTime();
     mainstay = Mainstay.install(cluster);
   }
 
@@ -66,7 +69,7 @@ class StoryE2E {
   }
 
   @Test
-  @Order(1)
+  @Order(0)
   void adoptsAddressWithoutFailedConnection() {
     // Given
     LabNode first = cluster.nodes().getFirst();
@@ -77,7 +80,7 @@ class StoryE2E {
 
     try (var probe = new ConnectionProbe(address, Mainstay.PORT, Duration.ofMillis(20))) {
       // When
-      mainstay.applySamples();
+      cluster.apply(Checkout.sample("mainstay.yaml").replace("VIRTUAL_IP", address));
       mainstay.awaitSettled(3, 1, LONG);
 
       // Then
@@ -86,6 +89,18 @@ class StoryE2E {
     }
     assertThat(mainstay.holder()).isEqualTo(first);
     assertThat(mainstay.kernelHolders(cluster.nodes())).containsExactly(first.name());
+  }
+
+  @Test
+  @Order(1)
+  void shortestInstallationIsProtected() {
+    DefaultProtections.await(mainstay);
+    System.out.println(
+        "protected "
+            + Duration.ofNanos(System.nanoTime() - installing)
+            + " after helm install began");
+    DefaultProtections.assertAll(mainstay);
+    new BackupGuide(mainstay).awaitIdle(); // the next tests need the CPU
   }
 
   @Test
@@ -114,15 +129,13 @@ class StoryE2E {
   /** Comes after the tests under load, which need the CPU that a pool and new replicas use. */
   @Test
   @Order(4)
-  void upgradeTurnsPoolsAndBackupsOn() {
-    // When: without a wait between both upgrades, so that they share one roll-out
-    var backups = new BackupGuide(mainstay);
-    new Helm(cluster, Mainstay.NAMESPACE).set("addressPools.enabled=true");
-    backups.turnOn();
+  void upgradeTurnsPoolsOnAndKeepsTheProtections() {
+    // When
+    mainstay.set("addressPools.enabled=true");
     service = new ServiceSteps(cluster);
 
     // Then
-    assertThat(backups.status().last()).isNotNull();
+    DefaultProtections.await(mainstay);
   }
 
   @Test

@@ -28,24 +28,31 @@ public record BackupSpec(
             "Uploads an encrypted copy of the backups to a store outside the cluster. Disabled if"
                 + " unset.")
         @Nullable Offsite offsite,
-    @Min(1)
+    // A default of the CRD is stored. Version 0.6.0 deletes the history if the field is missing.
+    @Default("7")
+        @Min(1)
         @Max(31)
         @JsonPropertyDescription(
             "Retention of older backups on each node, in days. They are kept at increasing"
-                + " intervals, as disk space allows. If unset, only the newest backups are"
-                + " retained.")
-        @Nullable Integer keepDays,
+                + " intervals, as disk space allows.")
+        int keepDays,
     @Min(1)
         @Max(100)
         @JsonPropertyDescription(
             "Share of a disk, in percent, at which a node's backup history stops growing if the"
                 + " kubelet or etcd use that disk too. 10 if unset. The newest two backups, and"
                 + " requested and restored ones, are not deleted for it.")
-        @Nullable Integer maxDiskPercent) {
+        @Nullable Integer maxDiskPercent,
+    @JsonPropertyDescription(
+            "False turns backups off. Those on the nodes and in the store are not deleted.")
+        @Nullable Boolean enabled) {
+  /** What a resource without spec.backup gets. */
+  public static final BackupSpec DEFAULT = new BackupSpec(0, 0, null, 0, null, null);
 
   public BackupSpec {
     intervalMinutes = intervalMinutes <= 0 ? 15 : intervalMinutes;
     keep = keep <= 0 ? 8 : keep;
+    keepDays = keepDays <= 0 ? 7 : keepDays;
   }
 
   /** One of the stores that the chart names. */

@@ -184,7 +184,18 @@ public record BackupStatus(
           @JsonPropertyDescription(
               "Time, resourceVersion and digests of a later off-site Secret than the present one, if"
                   + " the node knows one. A restore brings an earlier Secret back.")
-          @Nullable String newerSecret) {}
+          @Nullable String newerSecret,
+      @Size(max = 2)
+          @JsonPropertyDescription(
+              "The certificate and the CA in the node's /etc/kubernetes that expire first; absent"
+                  + " if they were not read.")
+          @Nullable List<CertificateFile> certificates) {}
+
+  /** A certificate on a node. */
+  public record CertificateFile(
+      @Required @Size(max = 128) @JsonPropertyDescription("Path of the file.") String path,
+      @Required @Size(max = 40) @JsonPropertyDescription("When it became valid.") String notBefore,
+      @Required @Size(max = 40) @JsonPropertyDescription("When it expires.") String notAfter) {}
 
   /** The CA, the service account key and the encryption configuration of a node. */
   @JsonInclude(JsonInclude.Include.NON_NULL)

@@ -2,7 +2,6 @@ package dev.mainstay.api.v1alpha1;
 
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.generator.annotation.Default;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Categories;
 import io.fabric8.kubernetes.model.annotation.Group;
@@ -33,16 +32,20 @@ import io.fabric8.kubernetes.model.annotation.Version;
     name = "Safe",
     jsonPath = ".status.conditions[?(@.type==\"DisruptionAllowed\")].status")
 @AdditionalPrinterColumn(
-    name = "Age",
-    jsonPath = ".metadata.creationTimestamp",
+    name = "Ready",
+    jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
+@AdditionalPrinterColumn(name = "Backups", jsonPath = ".status.protection.backups")
+@AdditionalPrinterColumn(
+    name = "Last-Backup",
+    jsonPath = ".status.backup.last.time",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
     name = "Observed",
     jsonPath = ".status.probe.time",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
-    name = "Backup",
-    jsonPath = ".status.backup.last.time",
+    name = "Age",
+    jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
 @AdditionalPrinterColumn(
     name = "Learners",
@@ -70,7 +73,7 @@ public class EtcdTopology extends CustomResource<EtcdTopologySpec, EtcdTopologyS
   private static final long serialVersionUID = 1L;
 
   @Override
-  @Required
+  @Default("{}")
   public EtcdTopologySpec getSpec() {
     return super.getSpec();
   }

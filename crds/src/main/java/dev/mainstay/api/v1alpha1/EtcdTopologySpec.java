@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
             + " spec.external with endpoints and secretRef for External, or remove it for Stacked.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdTopologySpec(
-    @Required
+    @Default("Stacked")
         @JsonPropertyDescription(
             "Where the members run. Stacked: one member on each control-plane node, as kubeadm"
                 + " sets it up. External: on machines that are named in external.endpoints.")
@@ -45,12 +45,12 @@ public record EtcdTopologySpec(
         Actions actions,
     @JsonPropertyDescription(
             "Pauses repairs and Events for this resource, for planned etcd maintenance."
-                + " With disruption.guard, drains of control-plane nodes wait until the pause ends."
+                + " With the drain guard, drains of control-plane nodes wait until the pause ends."
                 + " Monitoring, backups, status and metrics continue.")
         boolean paused,
     @JsonPropertyDescription(
-            "Takes backups, and verifies each with a test restore: docs/backup.md. The"
-                + " chart's value backup.enabled must be true.")
+            "Backups, each verified with a test restore: docs/backup.md. If unset, they are taken"
+                + " with the defaults wherever Mainstay can take them.")
         @Nullable BackupSpec backup,
     @JsonPropertyDescription("Settings for planned node maintenance.")
         @Nullable Disruption disruption) {
@@ -75,17 +75,24 @@ public record EtcdTopologySpec(
 
   /** Whether {@code disruption.guard} is true. */
   public boolean guardsDrains() {
-    return disruption != null && disruption.guard();
+    return disruption != null && Boolean.TRUE.equals(disruption.guard());
+  }
+
+  /** Whether {@code disruption.guard} is left out. */
+  public boolean guardsByDefault() {
+    return disruption == null || disruption.guard() == null;
   }
 
   /** What the operator does about planned work on the nodes. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
   public record Disruption(
       @JsonPropertyDescription(
               "Blocks the drain of a control-plane node until the node can be taken down"
                   + " safely, and until the virtual IPs, etcd's leadership and the load balancers'"
                   + " connections have moved off it. The operator then moves etcd's leadership"
-                  + " itself. The chart's value maintenance.enabled must be true.")
-          boolean guard) {}
+                  + " itself. If unset, it is on once etcd has had three voters, unless the chart's"
+                  + " value maintenance.enabled is false.")
+          @Nullable Boolean guard) {}
 
   /** Where etcd's members run. */
   public enum Topology {

@@ -73,7 +73,8 @@ public record EtcdTopologyStatus(
                 + " the same until the old cluster has a quorum again, or the new one has as many"
                 + " voters.")
         @Nullable RecoveryPlan recoveryPlan,
-    @JsonPropertyDescription("Backup status; only with spec.backup.") @Nullable BackupStatus backup,
+    @JsonPropertyDescription("Backup status; absent while none are taken.")
+        @Nullable BackupStatus backup,
     @JsonPropertyDescription(
             "Repairs that the operator has run; only with spec.actions.mode Repair.")
         @Nullable RepairStatus repairs,
@@ -82,24 +83,64 @@ public record EtcdTopologyStatus(
             "Risks that change the status of no condition by themselves. See docs/reasons.md.")
         @Nullable List<Warning> warnings,
     @JsonPropertyDescription("The last restore of etcd; absent if none is known.")
-        @Nullable RestoreStatus restore) {
+        @Nullable RestoreStatus restore,
+    @JsonPropertyDescription("Whether backups and the drain guard work.")
+        @Nullable ProtectionStatus protection) {
+
+  /** Returns a copy with this state of the protections. */
+  public EtcdTopologyStatus withProtection(@Nullable ProtectionStatus state) {
+    return with(
+        disruption,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        repairs,
+        warnings,
+        restore,
+        state);
+  }
 
   /** Returns a copy with these warnings. */
   public EtcdTopologyStatus withWarnings(@Nullable List<Warning> all) {
     return with(
-        disruption, conditions, plannedActions, recoveryPlan, backup, repairs, all, restore);
+        disruption,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        repairs,
+        all,
+        restore,
+        protection);
   }
 
   /** Returns a copy with this record of a restore. */
   public EtcdTopologyStatus withRestore(@Nullable RestoreStatus last) {
     return with(
-        disruption, conditions, plannedActions, recoveryPlan, backup, repairs, warnings, last);
+        disruption,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        repairs,
+        warnings,
+        last,
+        protection);
   }
 
   /** Returns a copy with these repairs. */
   public EtcdTopologyStatus withRepairs(@Nullable RepairStatus done) {
     return with(
-        disruption, conditions, plannedActions, recoveryPlan, backup, done, warnings, restore);
+        disruption,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        done,
+        warnings,
+        restore,
+        protection);
   }
 
   /** Returns a copy with these backups, and with these conditions in place of its own. */
@@ -113,13 +154,22 @@ public record EtcdTopologyStatus(
         backups,
         repairs,
         warnings,
-        restore);
+        restore,
+        protection);
   }
 
   /** Returns a copy with this answer about the nodes that may be taken down. */
   public EtcdTopologyStatus withDisruption(@Nullable Disruption answer) {
     return with(
-        answer, conditions, plannedActions, recoveryPlan, backup, repairs, warnings, restore);
+        answer,
+        conditions,
+        plannedActions,
+        recoveryPlan,
+        backup,
+        repairs,
+        warnings,
+        restore,
+        protection);
   }
 
   /** The field {@code disruption.guard}; null if either is absent. */
@@ -130,7 +180,8 @@ public record EtcdTopologyStatus(
   /** Returns a copy with these planned actions and this recovery plan. */
   public EtcdTopologyStatus withAdvice(
       @Nullable List<PlannedAction> actions, @Nullable RecoveryPlan recovery) {
-    return with(disruption, conditions, actions, recovery, backup, repairs, warnings, restore);
+    return with(
+        disruption, conditions, actions, recovery, backup, repairs, warnings, restore, protection);
   }
 
   private EtcdTopologyStatus with(
@@ -141,7 +192,8 @@ public record EtcdTopologyStatus(
       @Nullable BackupStatus backup,
       @Nullable RepairStatus repairs,
       @Nullable List<Warning> warnings,
-      @Nullable RestoreStatus restore) {
+      @Nullable RestoreStatus restore,
+      @Nullable ProtectionStatus protection) {
     return new EtcdTopologyStatus(
         observedGeneration,
         state,
@@ -164,7 +216,8 @@ public record EtcdTopologyStatus(
         backup,
         repairs,
         warnings,
-        restore);
+        restore,
+        protection);
   }
 
   /**
@@ -194,7 +247,8 @@ public record EtcdTopologyStatus(
         backup,
         repairs,
         warnings,
-        restore);
+        restore,
+        protection);
   }
 
   /** Ordered by urgency, lowest first. Unknown is an exception: it says nothing about etcd. */

@@ -26,7 +26,7 @@ public record KubeVip(
                 + " routers. Leases are not used. Adding or removing it is not applied while an"
                 + " address is served.")
         @Nullable Bgp bgp) {
-  static final KubeVip DEFAULT = new KubeVip(Lease.DEFAULT, null);
+  public static final KubeVip DEFAULT = new KubeVip(Lease.DEFAULT, null);
 
   public KubeVip {
     lease = lease == null ? Lease.DEFAULT : lease;

@@ -31,10 +31,10 @@ public record LoadBalancer(
         Timeouts timeouts,
     // No default: an API server with the CRD of an older release refuses an apply with this field.
     @JsonPropertyDescription(
-            "Whether the nodes drop new connections from other machines and from pods to the port"
+            "Whether the nodes refuse new connections from other machines and from pods to the port"
                 + " to which they redirect spec.port: 9440 for the first endpoint. Otherwise that"
                 + " port also leads to the API, past firewall rules for spec.port. No effect"
-                + " unless spec.port is the API servers' port. Defaults to false.")
+                + " unless spec.port is the API servers' port. Defaults to true.")
         @Nullable Boolean closeRedirectPort,
     @JsonPropertyDescription(
             "Whether HAProxy logs each new connection with the client's address and the API server"
@@ -52,7 +52,7 @@ public record LoadBalancer(
 
   /** With the default. The field itself stays absent, so that an older CRD accepts the object. */
   public boolean closesRedirectPort() {
-    return closeRedirectPort != null && closeRedirectPort;
+    return closeRedirectPort == null || closeRedirectPort;
   }
 
   /** The same for {@code logConnections}. */

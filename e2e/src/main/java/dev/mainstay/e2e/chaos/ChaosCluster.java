@@ -55,12 +55,7 @@ record ChaosCluster(Mainstay mainstay, Ledger ledger, List<String> addresses) {
     KubeadmCluster cluster = Mainstay.threeNodes("chaos").workers(1).start();
     progress.accept("installing Mainstay with the drain guard");
     Mainstay mainstay =
-        Mainstay.install(
-            cluster,
-            DrainGuard.RIGHTS,
-            "backup.enabled=true",
-            "addressPools.enabled=true",
-            "kubernetesService.enabled=true");
+        Mainstay.install(cluster, "addressPools.enabled=true", "kubernetesService.enabled=true");
     cluster.apply(mainstay.endpointSample());
     new DrainGuard(mainstay).create();
     mainstay.awaitSettled(3, 1, LIMIT);

@@ -54,8 +54,6 @@ class BackupFaultsE2E {
     backups = new BackupGuide(mainstay);
     store = Store.start(cluster);
     var _ = backups.addStore(store);
-    String history = "{\"spec\":{\"backup\":{\"keepDays\":7}}}";
-    cluster.kubectl("patch", "etcdtopo", "main", "--type=merge", "-p", history).orThrow("patch");
   }
 
   @AfterAll

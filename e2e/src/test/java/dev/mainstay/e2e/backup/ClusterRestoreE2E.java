@@ -56,7 +56,7 @@ class ClusterRestoreE2E {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
     backups = new BackupGuide(mainstay);
-    backups.turnOn();
+    backups.awaitIdle();
     client = cluster.node("cp-1");
     admin = ClusterRestore.from(cluster, client);
   }

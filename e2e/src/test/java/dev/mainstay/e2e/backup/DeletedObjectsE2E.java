@@ -61,11 +61,11 @@ class DeletedObjectsE2E {
     SharedCluster.remove();
     cluster = EncryptionAtRest.start(Mainstay.threeNodes(NAME));
     page = new Guide("deleted-objects.md", cluster);
-    mainstay = Mainstay.install(cluster, "backup.enabled=true");
+    mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
     var backups = new BackupGuide(mainstay);
-    backups.turnOn();
+    backups.awaitIdle();
 
     onFirst("setsid socat TCP-LISTEN:18443,fork 'SYSTEM:echo >>/root/calls' &>/dev/null &");
     cluster.apply(resource("cluster.yaml").replace("WEBHOOK", first().address() + ":18443"));

@@ -31,26 +31,12 @@ class ExternalEtcdBackupE2E {
     cluster.loadImages(List.of(image));
     var _ =
         Mainstay.install(
-            cluster,
-            "etcd.secrets={" + ExternalStage.OURS + "}",
-            "backup.enabled=true",
-            "backup.image=" + image);
+            cluster, "etcd.secrets={" + ExternalStage.OURS + "}", "backup.image=" + image);
     ExternalEtcdBuilder described = stage.describe(name);
     try (ExternalEtcd etcd =
             stage.start(version.equals("3.5") ? described.previousMinor() : described);
         ExternalTopology topology = stage.watch(name, etcd)) {
       etcd.etcdctl(etcd.members().getFirst(), "put", "hello", "world").orThrow("put");
-
-      // When
-      cluster
-          .kubectl(
-              "patch",
-              "etcdtopo",
-              "ext-" + name,
-              "--type=merge",
-              "-p",
-              "{\"spec\":{\"backup\":{}}}")
-          .orThrow("patch");
 
       // Then
       JsonNode backups =

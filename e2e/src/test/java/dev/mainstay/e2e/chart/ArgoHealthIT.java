@@ -104,4 +104,17 @@ class ArgoHealthIT {
     assertThat(Set.copyOf(scripts)).as("the same for all kinds").hasSize(1);
     return scripts.iterator().next();
   }
+
+  @Test
+  void failingProtectionIsDegradedAlsoDuringAPause() throws IOException {
+    // Given
+    String object =
+        """
+        {"metadata": {"generation": 1}, "status": {"observedGeneration": 1, "conditions": [
+          {"type": "Ready", "status": "False", "reason": "BackupsFailing"},
+          {"type": "Paused", "status": "True"}]}}""";
+
+    // Then
+    assertThat(Checks.argoHealth(script(), object)).isEqualTo("Degraded");
+  }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.marcnuri.helm.Helm;
+import dev.mainstay.e2e.Mainstay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -51,6 +52,9 @@ public final class Chart {
             .withName("mainstay")
             .withNamespace(namespace)
             .withKubeVersion("1.31.0");
+    dev.mainstay.e2e.Helm.image(Mainstay.IMAGE)
+        .map(value -> value.split("=", 2))
+        .forEach(pair -> command.set(pair[0], pair[1]));
     values.forEach(command::set);
     // The result is null if there is no object.
     return documents(Objects.toString(command.call(), ""));

@@ -9,8 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class ChartBackupTest {
   @Test
-  void backupsAreOffByDefault() {
-    assertThat(environment(Map.of())).doesNotContainKey("MAINSTAY_BACKUP");
+  void backupsAreOnUnlessTurnedOff() {
+    assertThat(environment(Map.of())).containsKey("MAINSTAY_BACKUP");
+    assertThat(environment(Map.of("backup.enabled", false))).doesNotContainKey("MAINSTAY_BACKUP");
   }
 
   @Test

@@ -9,16 +9,21 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code deletionGuard.enabled} renders. {@code ProtectionE2E} runs the policy's CEL. */
 class ChartDeletionGuardTest {
-  private static final Map<String, Object> ON = Map.of("deletionGuard.enabled", true);
+  private static final Map<String, Object> ON = Map.of();
 
+  /** Helm cannot roll back to a kept object that the present revision lacks. */
   @Test
-  void guardIsOffByDefaultAndWithTheValuesOfAnOlderRelease() {
-    assertThat(guard("vip", Map.of())).isEmpty();
-    assertThat(guard("vip", Map.of("deletionGuard", "null"))).isEmpty();
+  void guardThatIsOffMatchesNothingAndIsNotKept() {
+    // When
+    List<JsonNode> off = guard("vip", Map.of("deletionGuard.enabled", false));
+
+    // Then
+    assertThat(off).hasSize(2).noneMatch(o -> o.path("metadata").has("annotations"));
+    assertThat(off.getFirst().at("/spec/matchConditions/0/expression").asText()).isEqualTo("false");
   }
 
   @Test
-  void policyMatchesOnlyTheDeletionOfItsNamespace() {
+  void policyMatchesOnlyDeletionsOfAndInItsNamespace() {
     // When
     JsonNode policy = Chart.one(guard("vip", ON), "ValidatingAdmissionPolicy").path("spec");
 
@@ -28,8 +33,10 @@ class ChartDeletionGuardTest {
     assertThat(policy.at("/matchConstraints/resourceRules")).hasSize(1);
     JsonNode rule = policy.at("/matchConstraints/resourceRules/0");
     assertThat(Chart.texts(rule.path("operations"))).containsExactly("DELETE");
-    assertThat(Chart.texts(rule.path("resources"))).containsExactly("namespaces");
-    assertThat(Chart.texts(rule.path("resourceNames"))).containsExactly("vip");
+    assertThat(Chart.texts(rule.path("resources")))
+        .containsExactly("namespaces", "serviceaccounts");
+    assertThat(policy.at("/matchConstraints/namespaceSelector/matchLabels").toString())
+        .isEqualTo("{\"kubernetes.io/metadata.name\":\"vip\"}");
   }
 
   @Test

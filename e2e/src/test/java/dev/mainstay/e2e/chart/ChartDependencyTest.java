@@ -46,7 +46,7 @@ class ChartDependencyTest {
 
     // Then
     assertThat(pod.at("/containers/0/image").asText())
-        .isEqualTo("mirror.example.com/k8s/mainstay/mainstay:dev");
+        .isEqualTo("mirror.example.com/k8s/mainstay:dev");
     assertThat(pod.path("imagePullSecrets").findValuesAsText("name")).containsExactly("mirror");
   }
 }

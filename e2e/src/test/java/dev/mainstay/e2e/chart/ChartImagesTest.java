@@ -101,7 +101,8 @@ class ChartImagesTest {
     JsonNode pod = Chart.podOf(Chart.render(Map.of("operator.image.digest", digest)));
 
     // Then
-    assertThat(pod.at("/containers/0/image").asText()).isEqualTo("mainstay/mainstay@" + digest);
+    assertThat(pod.at("/containers/0/image").asText())
+        .isEqualTo("mainstay.invalid/mainstay@" + digest);
   }
 
   @ParameterizedTest(name = "repository {0}, tag {1}, registry {2}")

@@ -12,7 +12,7 @@ class ChartMaintenanceTest {
   @Test
   void operatorIsToldAndOwnerOfBudgetsIsRemovedWithChart() {
     // When
-    List<JsonNode> objects = Chart.render(Map.of("maintenance.enabled", true));
+    List<JsonNode> objects = Chart.render(Map.of());
 
     // Then
     assertThat(Chart.environment(Chart.podOf(objects).at("/containers/0")))
@@ -29,7 +29,7 @@ class ChartMaintenanceTest {
     List<JsonNode> objects = Chart.render(Map.of("maintenance", "null"));
 
     // Then
-    assertThat(objects).isEqualTo(Chart.render(Map.of()));
+    assertThat(objects).isEqualTo(Chart.render(Map.of("maintenance.enabled", false)));
     assertThat(objects.toString()).doesNotContain("MAINSTAY_MAINTENANCE", "mainstay-maintenance");
   }
 }

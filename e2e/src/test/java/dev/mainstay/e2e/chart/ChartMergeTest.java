@@ -94,6 +94,7 @@ class ChartMergeTest {
     // Given
     Map<String, Object> values = new HashMap<>();
     List.of("alerts", "monitors", "dashboards").forEach(v -> values.put(v + ".enabled", true));
+    values.put("maintenance.enabled", false); // its ConfigMap is no dashboard
     values.put(value + "." + key.replace(".", "\\."), "mine");
 
     // When

@@ -13,6 +13,9 @@ import org.junit.jupiter.api.Test;
  * the list and give a reason.
  */
 class ChartRbacTest {
+  private static final String BUDGETS =
+      "mainstay-system: policy/poddisruptionbudgets get,list,create,delete";
+  private static final String ETCD_PODS = "kube-system: /pods get";
   private static final List<String> ALLOWED =
       List.of(
           "cluster: mainstay.dev/controlplaneendpoints get,list,watch",
@@ -20,12 +23,16 @@ class ChartRbacTest {
           "cluster: mainstay.dev/controlplaneendpoints patch",
           "cluster: mainstay.dev/controlplaneendpoints/status patch",
           "cluster: mainstay.dev/etcdtopologies/status patch",
+          "cluster: mainstay.dev/addresspools list",
+          "cluster: mainstay.dev/addresspools/status patch",
           "cluster: /nodes get,list,watch",
           "cluster: apiextensions.k8s.io/customresourcedefinitions[controlplaneendpoints.mainstay.dev,etcdtopologies.mainstay.dev] get",
           "cluster: networking.k8s.io/servicecidrs list",
           "mainstay-system: apps/daemonsets get,list,watch,create,patch,delete",
           "mainstay-system: /configmaps get,list,watch,create,patch,delete",
           "mainstay-system: /pods get,list,watch,patch,delete",
+          BUDGETS,
+          ETCD_PODS,
           "mainstay-system: /pods create",
           "mainstay-system: /secrets create",
           "mainstay-system: /secrets[mainstay-status-token] get,list,watch,patch",
@@ -70,40 +77,24 @@ class ChartRbacTest {
   }
 
   @Test
-  void maintenanceAddsRightsOnlyInOwnNamespace() {
-    // When
-    List<JsonNode> enabled = Chart.render(Map.of("maintenance.enabled", true));
-
-    // Then
-    assertThat(granted(enabled))
-        .containsAll(ALLOWED)
-        .filteredOn(right -> !ALLOWED.contains(right))
-        .containsExactly("mainstay-system: policy/poddisruptionbudgets get,list,create,delete");
-  }
-
-  @Test
-  void backupsAddOnlyRightsOnPods() {
-    // When
-    List<JsonNode> enabled = Chart.render(Map.of("backup.enabled", true));
-
-    // Then
-    assertThat(granted(enabled))
-        .containsAll(ALLOWED)
-        .filteredOn(right -> !ALLOWED.contains(right))
-        .containsExactly("kube-system: /pods get");
+  void eachOptOutTakesItsRightAway() {
+    Map.of("maintenance.enabled", BUDGETS, "backup.enabled", ETCD_PODS)
+        .forEach(
+            (value, right) ->
+                assertThat(granted(Chart.render(Map.of(value, false))))
+                    .containsExactlyInAnyOrderElementsOf(
+                        ALLOWED.stream().filter(other -> !other.equals(right)).toList()));
   }
 
   @Test
   void offsiteStoreAddsOnlyTheRightToReadItsSecret() {
     // When
-    List<JsonNode> enabled =
-        Chart.render(Map.of("backup.enabled", true, "backup.secrets[0]", "bucket"));
+    List<JsonNode> enabled = Chart.render(Map.of("backup.secrets[0]", "bucket"));
 
     // Then
     assertThat(granted(enabled))
         .filteredOn(right -> !ALLOWED.contains(right))
-        .containsExactlyInAnyOrder(
-            "kube-system: /pods get", "mainstay-system: /secrets[bucket] get");
+        .containsExactly("mainstay-system: /secrets[bucket] get");
   }
 
   @Test
@@ -116,8 +107,7 @@ class ChartRbacTest {
         .containsAll(ALLOWED)
         .filteredOn(right -> !ALLOWED.contains(right))
         .containsExactly(
-            "cluster: mainstay.dev/addresspools get,list,watch,patch",
-            "cluster: mainstay.dev/addresspools/status patch",
+            "cluster: mainstay.dev/addresspools get,watch,patch",
             "cluster: /services get,list,watch",
             "cluster: /services/status patch",
             "cluster: discovery.k8s.io/endpointslices list,watch",

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What {@code serviceGuard.enabled} renders. {@code ServiceGuardE2E} runs the policy's CEL. */
 class ChartServiceGuardTest {
   @Test
-  void guardIsOffByDefaultAndWithTheValuesOfAnOlderRelease() {
-    assertThat(guard(Map.of())).isEmpty();
+  void bothGuardsAreOnByDefault() {
+    assertThat(guard(Map.of())).hasSize(4);
     assertThat(guard(Map.of("serviceGuard", "null"))).isEmpty();
   }
 
@@ -24,8 +24,8 @@ class ChartServiceGuardTest {
     List<JsonNode> objects =
         guard(
             Map.of(
-                "serviceGuard.enabled",
-                true,
+                "serviceGuard.nodeAddresses",
+                false,
                 "operator.apiServerPort",
                 7443,
                 "operator.port",

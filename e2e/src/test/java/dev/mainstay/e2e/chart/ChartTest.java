@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChartTest {
   @Test
@@ -66,6 +67,8 @@ class ChartTest {
           operator.toleration,                x
           operator.image.name,                x
           operators.replicas,                 3
+          operator.replicas,                  3
+          operator.podDisruptionBudget.enabled, true
           operator.port,                      80
           operator.port,                      9443
           operator.logLevel,                  verbose
@@ -128,11 +131,18 @@ class ChartTest {
         .noneMatch(o -> o.path("kind").asText().equals("CustomResourceDefinition"));
   }
 
-  /** An older chart had a Deployment. {@code helm upgrade} keeps values that were set for it. */
   @ParameterizedTest
-  @CsvSource({"operator.replicas, 1", "operator.podDisruptionBudget.enabled, false"})
-  void ignoresValuesOfFormerDeployment(String value, String setting) {
-    assertThat(Chart.render(Map.of(value, setting))).isEqualTo(Chart.render(Map.of()));
+  @ValueSource(strings = {"operator.image.repository", "dataplane.image.tag"})
+  void chartAsksForTheImage(String value) {
+    assertThatThrownBy(() -> Chart.render(Map.of(value, "")))
+        .hasMessageContaining("Name Mainstay's image");
+  }
+
+  @Test
+  void chartNamesNoImageOfMainstay() throws IOException {
+    JsonNode values = Chart.YAML.readTree(Chart.FOLDER.resolve("values.yaml").toFile());
+    assertThat(List.of("", "/operator", "/dataplane"))
+        .allMatch(part -> values.at(part + "/image/repository").textValue().isEmpty());
   }
 
   @Test

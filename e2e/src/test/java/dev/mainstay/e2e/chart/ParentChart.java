@@ -28,7 +28,7 @@ public final class ParentChart {
         folder.resolve("values.yaml"),
         """
         global: {imageRegistry: null, imagePullSecrets: null, storageClass: fast}
-        %s: {enabled: true}
+        %s: {enabled: true, image: {repository: mainstay.invalid/mainstay, tag: dev}}
         """
             .formatted(alias));
     var _ = Chart.copyTo(Files.createDirectory(folder.resolve("charts")).resolve("mainstay"));

@@ -39,20 +39,12 @@ class ProductionFilesTest {
   /** kubectl would create a hook like any other object, and replace a generated value. */
   @Test
   void chartSuitsPlainManifests() {
-    // Given
-    Map<String, Object> values =
-        Map.of(
-            "backup.enabled", true,
-            "maintenance.enabled", true,
-            "serviceGuard.enabled", true,
-            "deletionGuard.enabled", true);
-
     // When
-    List<JsonNode> objects = Chart.render(values);
+    List<JsonNode> objects = Chart.render(Map.of());
 
     // Then
     assertThat(objects)
-        .isEqualTo(Chart.render(values))
+        .isEqualTo(Chart.render(Map.of()))
         .noneMatch(object -> object.at("/metadata/annotations").has("helm.sh/hook"));
     assertThat(Chart.ofKind(objects, "Secret"))
         .isNotEmpty()
@@ -66,7 +58,7 @@ class ProductionFilesTest {
 
     // Then
     assertThat(Chart.documents(shown.replace("172.30.0.100", "VIRTUAL_IP")))
-        .isEqualTo(Chart.documents(Checkout.sample("production.yaml")));
+        .isEqualTo(Chart.documents(Checkout.sample("mainstay.yaml")));
   }
 
   @Test

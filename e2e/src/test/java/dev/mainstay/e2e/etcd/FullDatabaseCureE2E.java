@@ -5,7 +5,6 @@ import static dev.mainstay.e2e.etcd.SmallDatabase.SOON;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.Etcdctl;
@@ -58,7 +57,7 @@ class FullDatabaseCureE2E {
     cluster.nodes().parallelStream().forEach(node -> database.setQuota(node, QUOTA));
     awaitWrite("before");
     moveDataToOwnDisk();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
+    mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
     follow("Turn the repairs on.");
     mainstay.awaitSettled(3, 1, LONG);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Drain;
-import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.EtcdLeader;
@@ -39,7 +38,7 @@ class ReplaceNodeE2E {
   static void start() {
     SharedCluster.remove();
     cluster = Mainstay.threeNodes("replace").start();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
+    mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
   }
 

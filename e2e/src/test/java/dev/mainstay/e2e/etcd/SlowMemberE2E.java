@@ -4,7 +4,6 @@ import static dev.mainstay.e2e.etcd.external.ExternalTopology.message;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Impairment;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.EtcdLeader;
@@ -36,7 +35,6 @@ class SlowMemberE2E {
   static void allowChanges() {
     mainstay = SharedCluster.settled();
     cluster = mainstay.cluster();
-    mainstay.set(DrainGuard.RIGHTS);
   }
 
   @AfterEach

@@ -37,7 +37,7 @@ class FiveNodesE2E {
     SharedCluster.remove();
     KubeadmCluster cluster =
         KubeadmCluster.named(NAME).controlPlaneNodes(5).images(Mainstay.IMAGES).start();
-    Mainstay mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
+    Mainstay mainstay = Mainstay.install(cluster);
     var guard = new DrainGuard(mainstay);
     cluster.apply(mainstay.endpointSample());
     guard.create();

@@ -60,24 +60,28 @@ class HostileClientsE2E {
       // Given
       List<String> addresses = new ArrayList<>(List.of(scene.mainstay().virtualIp()));
       scene.cluster().controlPlaneNodes().forEach(node -> addresses.add(node.address()));
-      assertThat(addresses).allMatch(HostileClientsE2E::acceptsOnRedirectPort);
+      assertThat(addresses).noneMatch(HostileClientsE2E::acceptsOnRedirectPort);
 
       try {
         // When
-        scene.mainstay().change("{\"loadBalancer\":{\"closeRedirectPort\":true}}");
+        scene.mainstay().change("{\"loadBalancer\":{\"closeRedirectPort\":false}}");
 
         // Then
         await(
-            "port 9440 is closed",
-            () -> addresses.stream().noneMatch(HostileClientsE2E::acceptsOnRedirectPort));
-        scene.awaitServed("with a closed redirect port");
+            "port 9440 is open",
+            () ->
+                scene.mainstay().rolledOut()
+                    && addresses.stream().allMatch(HostileClientsE2E::acceptsOnRedirectPort));
+        scene.awaitServed("with an open redirect port");
       } finally {
         scene.mainstay().change("{\"loadBalancer\":{\"closeRedirectPort\":null}}");
       }
       await(
-          "port 9440 is open",
-          () -> addresses.stream().allMatch(HostileClientsE2E::acceptsOnRedirectPort));
-      OutageReport seen = scene.whole("the redirect port was closed and opened");
+          "port 9440 is closed",
+          () ->
+              scene.mainstay().rolledOut()
+                  && addresses.stream().noneMatch(HostileClientsE2E::acceptsOnRedirectPort));
+      OutageReport seen = scene.whole("the redirect port was opened and closed");
       assertThat(seen.failed()).as(seen.summary()).isZero();
       scene.assertAddressStayed();
     }

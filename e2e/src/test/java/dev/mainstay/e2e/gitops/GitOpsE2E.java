@@ -11,6 +11,7 @@ import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.NextImage;
 import dev.mainstay.e2e.Pods;
 import dev.mainstay.e2e.chart.Chart;
+import dev.mainstay.e2e.install.DefaultProtections;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.RequiresDocker;
@@ -83,7 +84,6 @@ class GitOpsE2E {
             "flux-system",
             Map.of(
                 "addressPools.enabled", true,
-                "backup.enabled", true,
                 "dashboards.enabled", true,
                 "kubernetesService.enabled", true,
                 "operator.tolerateAllTaints", false,
@@ -116,13 +116,12 @@ class GitOpsE2E {
     assertServed(0, cluster.nodes());
     mainstay = Mainstay.installed(cluster);
     mainstay.awaitSettled(3, 1, LONG);
-    assertThat(get("etcdtopo/main", "{.spec.backup}{.spec.disruption}")).isEmpty();
-    assertThat(get("validatingadmissionpolicy", "{..metadata.name}")).doesNotContain("-guard");
+    DefaultProtections.assertAll(mainstay);
   }
 
   @Test
   @Order(3)
-  void productionFilesAddBackupsAndGuards() {
+  void productionFilesKeepBackupsAndGuards() {
     // Given
     git.replace(PARTS, "https://git.example.com/mainstay.git", git.url());
     git.replace(RELEASE, "registry.example.com/mainstay", IMAGE);

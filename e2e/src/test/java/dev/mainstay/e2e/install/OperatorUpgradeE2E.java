@@ -2,14 +2,12 @@ package dev.mainstay.e2e.install;
 
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.DrainGuard;
-import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Helm;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.Pods;
@@ -30,10 +28,14 @@ import dev.mainstay.e2e.services.WebService;
 import dev.mainstay.e2e.support.Scene;
 import dev.mainstay.e2e.support.SharedCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -43,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Upgrades and downgrades a cluster that began with the {@link PreviousVersion}. */
+/** Upgrades and rolls back the production setup of the {@link PreviousVersion}, with a pool. */
 @RequiresDocker
 @Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -52,9 +54,9 @@ class OperatorUpgradeE2E {
       "{.items[*].spec.containers[0].env[?(@.name==\"MAINSTAY_LOG_LEVEL\")].value}";
 
   private static final String NAME = "upgrade";
-  private static final String NAT = "dnat to :9440";
+  private static final String POOLS = "addressPools.enabled=true";
   private static final String REWRITE = "tcp dport set 9440";
-  private static final int SEGMENTATION_FAULT = 139;
+  private static final int KEEP = 2;
   private static final String FOREVER = "valid_lft forever";
 
   /** More than twice the lifetime of an address. */
@@ -67,19 +69,30 @@ class OperatorUpgradeE2E {
   private static Backup oldBackup;
 
   @BeforeAll
-  static void startWithPreviousVersion() {
+  static void startWithPreviousVersion() throws IOException {
     previous = PreviousVersion.read();
     SharedCluster.remove();
     cluster = Mainstay.threeNodes(NAME).images(List.of(Mainstay.IMAGE, previous.image())).start();
-    mainstay = previous.install(cluster);
-    mainstay.applySamples();
+    mainstay = installPrevious();
+    // Without keepDays, which that version reads as zero.
+    cluster.apply(
+        Files.readString(previous.chart().resolve("samples/production.yaml"))
+            .replace("VIRTUAL_IP", mainstay.virtualIp())
+            .replace("keep: 8\n    keepDays: 7", "keep: " + KEEP));
     mainstay.awaitSettled(3, 1, LONG);
-    if (!previous.isFirst()) {
-      service = new ServiceSteps(cluster);
-      service.startPods(cluster.node("cp-2"), cluster.node("cp-3"));
-      new BackupGuide(mainstay).turnOn(previous.chart());
-      oldBackup = RestoreSteps.takeBackupForLater(mainstay);
-    }
+    service = new ServiceSteps(cluster);
+    service.startPods(cluster.node("cp-2"), cluster.node("cp-3"));
+    new BackupGuide(mainstay).awaitIdle();
+    oldBackup = RestoreSteps.takeBackupForLater(mainstay);
+  }
+
+  /** With the values of its {@code values-production.yaml}. */
+  private static Mainstay installPrevious() {
+    return previous.install(
+        cluster,
+        POOLS,
+        "backup.enabled=true,maintenance.enabled=true,deletionGuard.enabled=true",
+        "serviceGuard.enabled=true,serviceGuard.nodeAddresses=true");
   }
 
   @AfterAll
@@ -88,7 +101,9 @@ class OperatorUpgradeE2E {
   }
 
   private static void upgrade(String... values) {
-    var _ = Mainstay.install(cluster, previous.values(values));
+    var _ =
+        Mainstay.install(
+            cluster, Stream.concat(Stream.of(POOLS), Stream.of(values)).toArray(String[]::new));
   }
 
   /** Runs first, because it needs nodes that have never seen this version. */
@@ -96,16 +111,14 @@ class OperatorUpgradeE2E {
   @Order(1)
   void upgradeReplacesTheTablesWithoutFailedRequests() {
     // Given
-    assertThat(rules()).allMatch(rules -> rules.contains(previous.isFirst() ? NAT : REWRITE));
-    if (previous.poolCrashesOldNft()) {
-      assertThat(OldNft.ruleset(service.awaitServed()).exitCode()).isEqualTo(SEGMENTATION_FAULT);
-    }
+    assertThat(rules()).allMatch(rules -> rules.contains(REWRITE));
 
     // When
     rollOut(Mainstay.IMAGE, OperatorUpgradeE2E::upgrade);
 
     // Then
-    assertThat(rules()).allSatisfy(r -> assertThat(r).contains(REWRITE).doesNotContain(NAT));
+    assertThat(rules()).allSatisfy(r -> assertThat(r).contains(REWRITE));
+    DefaultProtections.assertAll(mainstay);
     for (LabNode node : cluster.nodes()) {
       assertThat(OldNft.ruleset(node).orThrow("Debian 12's nft on " + node.name()))
           .contains("table ip mainstay_0 ");
@@ -115,13 +128,12 @@ class OperatorUpgradeE2E {
   @Test
   @Order(2)
   void upgradedPoolStillFiltersPortsAndCanGrow() {
-    assumeFalse(previous.isFirst(), previous.commit() + " has no pools");
     LabNode holder = service.awaitServed();
     service.assertOnlyTheServiceAnswers(holder);
     assertThat(OldNft.ruleset(holder).orThrow("Debian 12's nft"))
         .contains("table ip mainstay_pool_");
 
-    // When the pool becomes larger than version 0.2.0 allowed
+    // When
     var pools = new Pools(cluster);
     var services = new Services(cluster);
     List<String> before = poolInstances();
@@ -154,9 +166,7 @@ class OperatorUpgradeE2E {
     awaitUnreachable(dead);
 
     // When, then: by default, only without waiting for the replica of the dead node
-    var _ =
-        new Helm(cluster, Mainstay.NAMESPACE)
-            .upgrade(false, previous.values("operator.logLevel=DEBUG"));
+    var _ = new Helm(cluster, Mainstay.NAMESPACE).upgrade(false, POOLS, "operator.logLevel=DEBUG");
     alive.forEach(node -> awaitLogLevel(node, "DEBUG"));
 
     // When, then: Helm and kubectl can wait, because the dead node's taint is not tolerated
@@ -173,13 +183,12 @@ class OperatorUpgradeE2E {
   @Order(4)
   void backupOfPreviousVersionIsRestored() {
     // Given
-    assumeFalse(previous.isFirst(), previous.commit() + " has no backups");
-    awaitImage(Mainstay.IMAGE);
+    awaitImage(mainstay, Mainstay.IMAGE);
     mainstay.awaitSettled(3, 1, LONG);
 
     // When, then
     RestoreSteps.assertOlderBackupIsRestored(mainstay, oldBackup);
-    awaitImage(previous.image());
+    awaitImage(mainstay, previous.image());
     var _ = service.awaitServed();
     assertThat(addresses()).hasSize(1);
   }
@@ -189,14 +198,13 @@ class OperatorUpgradeE2E {
   void roleWithoutTheDigestsHoldsTheUpgradeBackUntilItHasThem(@TempDir Path folder)
       throws IOException {
     // Given
-    assumeFalse(previous.isFirst(), previous.commit() + " has no pools");
     String pods = dataPlanePods();
     Path chart =
         Chart.edited(
             folder, "templates/rbac-namespaces.yaml", "[mainstay-status-digests]", "[another]");
 
     // When
-    var _ = Mainstay.installFrom(chart, cluster, previous.values());
+    var _ = Mainstay.installFrom(chart, cluster, POOLS);
 
     // Then
     for (String resource : List.of("controlplaneendpoints/main", "addresspools/lan")) {
@@ -224,7 +232,7 @@ class OperatorUpgradeE2E {
 
           // When only the Role changes, then
           upgrade();
-          awaitImage(Mainstay.IMAGE);
+          awaitImage(mainstay, Mainstay.IMAGE);
         });
   }
 
@@ -235,101 +243,67 @@ class OperatorUpgradeE2E {
 
   @Test
   @Order(6)
-  void goingBackAsTheManualSaysFailsNoRequest() {
-    // Given
+  void rollbackWithoutPreparationFailsNoRequestAndDeletesNoBackup() {
+    // Given more backups on a node than keep allows
     upgrade();
-    awaitImage(Mainstay.IMAGE);
-    var guide = new Guide("upgrade.md", cluster);
-    if (previous.isFirst()) {
-      upgrade(DrainGuard.RIGHTS, Mainstay.SERVICE_GUARD);
-    } else {
-      var _ = guide.run(guide.block("Add the production setup"), guide.nodeWithChart());
-      Guide.awaitProduction(cluster);
-      mainstay.replicas().awaitRolledOut();
-    }
-    mainstay.changeTopology(
-        "{actions: {mode: Repair, moveSlowLeader: true}, disruption: {guard: true}}");
+    awaitImage(mainstay, Mainstay.IMAGE);
+    mainstay.changeTopology("{actions: {mode: Repair}}");
     var guard = new DrainGuard(mainstay);
     guard.awaitIdle();
-    mainstay.awaitEtcd("the status has repairs", LONG, status -> status.has("repairs"));
-    if (!previous.isFirst()) {
-      var _ = service.awaitServed();
+    var _ = service.awaitServed();
+    for (int taken = 0; taken < 2 * (KEEP + 1) && !eachHasAHistory(); taken++) {
+      var _ = new BackupGuide(mainstay).takeNow();
     }
-    var _ =
-        Waiting.untilSeen(
-            "the address has a lifetime",
-            LONG,
-            Duration.ofSeconds(1),
-            OperatorUpgradeE2E::addresses,
-            lines -> lines.size() == 1 && !lines.getFirst().contains(FOREVER));
-
-    assertThat(withWarnings()).contains("ControlPlaneEndpoint", "EtcdTopology");
+    Map<String, Integer> before = backupsByNode();
 
     // When
-    rollOut(previous.image(), OperatorUpgradeE2E::goBack);
+    rollOut(previous.image(), () -> mainstay = installPrevious());
 
-    // Then the previous operator reads the EtcdTopology, and the guards are gone
+    // Then the previous operator reads the EtcdTopology, and goes on guarding
     mainstay.changeTopology("{actions: {mode: Observe}}");
     long generation = mainstay.topology().getMetadata().getGeneration();
     mainstay.awaitEtcd(
         "the edit is observed", LONG, s -> s.path("observedGeneration").asLong() == generation);
-    guard.awaitObjects("nothing is left of the drain guard", List::isEmpty);
-    assertThat(cluster.kubectl("get", "validatingadmissionpolicies").orThrow("get the policies"))
-        .doesNotContain("mainstay-service-guard");
+    guard.awaitIdle();
 
-    // Then no stale list of warnings is left, which the next upgrade would trust
-    List<String> kinds =
-        previous.writesWarnings()
-            ? List.of("ControlPlaneEndpoint", "EtcdTopology", "AddressPool")
-            : List.of();
-    var _ =
-        Waiting.untilSeen(
-            "the kinds with a list of warnings are " + kinds,
-            LONG,
-            Duration.ofSeconds(2),
-            OperatorUpgradeE2E::withWarnings,
-            kinds::equals);
+    // Then its next backups delete no history
+    for (int i = 0; i < 2; i++) {
+      var _ = new BackupGuide(mainstay).takeNow();
+    }
+    Map<String, Integer> after = backupsByNode();
+    System.out.println("backups before the rollback: " + before + ", and after it: " + after);
+    assertThat(before.values()).anyMatch(count -> count > KEEP);
+    assertThat(before)
+        .allSatisfy((node, count) -> assertThat(after.get(node)).isGreaterThanOrEqualTo(count));
 
-    // Then the address has a lifetime only if that is renewed
+    // Then the lifetime of the address is renewed
     for (Instant end = Instant.now().plus(WATCH); Instant.now().isBefore(end); ) {
-      assertThat(addresses())
-          .singleElement()
-          .matches(a -> a.contains(FOREVER) == previous.isFirst());
+      assertThat(addresses()).singleElement().asString().doesNotContain(FOREVER);
       Waiting.sleep(Duration.ofSeconds(1));
     }
-    // The first agent keeps the newer rules and renews its entry. Later entries do not expire.
-    String entry = mainstay.virtualIp() + " . 6443 " + (previous.isFirst() ? "timeout" : "}");
+    String entry = mainstay.virtualIp() + " . 6443 }";
     assertThat(rules()).allSatisfy(rules -> assertThat(rules).contains(entry));
   }
 
-  /** The kinds whose status has the list, even an empty one. */
-  private static List<String> withWarnings() {
-    String kinds = "controlplaneendpoints,etcdtopologies";
-    return cluster
-        .kubectl("get", previous.isFirst() ? kinds : kinds + ",addresspools", "--output=json")
-        .json("get Mainstay's resources")
-        .path("items")
-        .valueStream()
-        .filter(item -> item.path("status").has("warnings"))
-        .map(item -> item.path("kind").asText())
-        .toList();
+  private static boolean eachHasAHistory() {
+    return backupsByNode().values().stream().filter(count -> count > KEEP).count() >= 2;
   }
 
-  private static void goBack() {
-    var guide = new Guide("upgrade.md", cluster);
-    var _ = guide.run(guide.block("Before you roll back"), cluster.liveControlPlaneNode());
-    var _ = previous.install(cluster);
+  private static Map<String, Integer> backupsByNode() {
+    String files = "find /var/lib/mainstay/etcd -maxdepth 1 -name '*.db' | wc -l";
+    return cluster.nodes().stream()
+        .collect(
+            Collectors.toMap(
+                LabNode::name,
+                node ->
+                    Integer.valueOf(cluster.exec(node, "sh", "-c", files).orThrow(files).strip())));
   }
 
   /** Asserts that no request fails while all pods change to this image. */
   private static void rollOut(String image, Runnable install) {
-    if (previous.isFirst()) {
-      rollOutUnderApiLoad(image, install);
-    } else {
-      List<String> before = poolInstances();
-      service.assertServedDuring(() -> rollOutUnderApiLoad(image, install));
-      assertThat(poolInstances()).isNotEmpty().isEqualTo(before);
-    }
+    List<String> before = poolInstances();
+    service.assertServedDuring(() -> rollOutUnderApiLoad(mainstay, image, install));
+    assertThat(poolInstances()).isNotEmpty().isEqualTo(before);
   }
 
   /** Address and router id of each instance of the pool. */
@@ -346,27 +320,29 @@ class OperatorUpgradeE2E {
         .toList();
   }
 
-  private static void rollOutUnderApiLoad(String image, Runnable install) {
+  static void rollOutUnderApiLoad(Mainstay mainstay, String image, Runnable install) {
     try (Scene scene = Scene.underLoad(mainstay)) {
       install.run();
-      awaitImage(image);
+      awaitImage(mainstay, image);
       OutageReport seen = scene.whole("roll-out of " + image);
       assertThat(scene.lostForNoReason(seen)).as(seen.summary()).isEmpty();
     }
   }
 
-  private static void awaitImage(String image) {
+  private static void awaitImage(Mainstay mainstay, String image) {
     var _ =
         Waiting.untilSeen(
             "all pods of the endpoint and the pool run " + image,
             LONG.plus(LONG),
             Duration.ofSeconds(2),
-            () -> images("mainstay.dev/endpoint=main") + images("mainstay.dev/pool"),
+            () ->
+                images(mainstay, "mainstay.dev/endpoint=main")
+                    + images(mainstay, "mainstay.dev/pool"),
             images -> images.replace(image, "").isBlank() && mainstay.rolledOut());
   }
 
-  private static String images(String label) {
-    return Pods.all(cluster, "{.items[*].spec.containers[0].image}", "-l", label);
+  private static String images(Mainstay mainstay, String label) {
+    return Pods.all(mainstay.cluster(), "{.items[*].spec.containers[0].image}", "-l", label);
   }
 
   /** Mainstay's nftables rules on each node. */

@@ -80,7 +80,7 @@ class CertificatesE2E {
   static void start() {
     SharedCluster.remove();
     cluster = Mainstay.threeNodes(NAME).start();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS);
+    mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
     new DrainGuard(mainstay).turnOn();

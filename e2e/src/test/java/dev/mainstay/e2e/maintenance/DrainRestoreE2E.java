@@ -23,7 +23,7 @@ class DrainRestoreE2E {
     Mainstay mainstay = GuardedCluster.idle();
     KubeadmCluster cluster = mainstay.cluster();
     var guard = new DrainGuard(mainstay);
-    new BackupGuide(mainstay).turnOn();
+    new BackupGuide(mainstay).awaitIdle();
     LabNode node = mainstay.holder();
     try (Drain drain = Drain.start(cluster, node)) {
       var _ = drain.await(LONG);

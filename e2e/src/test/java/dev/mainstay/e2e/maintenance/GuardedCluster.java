@@ -41,7 +41,7 @@ final class GuardedCluster {
   private static Mainstay start() {
     SharedCluster.remove();
     KubeadmCluster cluster = Mainstay.threeNodes(NAME).workers(1).start();
-    Mainstay started = Mainstay.install(cluster, DrainGuard.RIGHTS, "backup.enabled=true");
+    Mainstay started = Mainstay.install(cluster);
     cluster.apply(started.endpointSample());
     new DrainGuard(started).create();
     return started;

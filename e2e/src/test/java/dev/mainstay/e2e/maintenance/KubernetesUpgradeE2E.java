@@ -75,11 +75,11 @@ class KubernetesUpgradeE2E {
     Parallel.each(cluster.nodes(), node -> guide.run(NAME_IMAGES, node));
     made.create();
     made.join();
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, "backup.enabled=true");
+    mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
     backups = new BackupGuide(mainstay);
-    backups.turnOn();
+    backups.awaitIdle();
     guard = new DrainGuard(mainstay);
     guard.turnOn();
   }

@@ -147,7 +147,7 @@ class MaintenanceE2E {
   void drainEvictsARunningBackupAndAnotherNodeTakesIt() {
     // Given
     var backups = new BackupGuide(mainstay);
-    backups.turnOn();
+    backups.awaitIdle();
     LabNode node = freezeNextBackup();
 
     // When

@@ -63,7 +63,7 @@ class ProtectionE2E {
     SharedCluster.remove();
     cluster = Mainstay.threeNodes(NAME).start();
     firstTwo = List.of(cluster.node("cp-1"), cluster.node("cp-2"));
-    mainstay = Mainstay.install(cluster, DrainGuard.RIGHTS, "deletionGuard.enabled=true");
+    mainstay = Mainstay.install(cluster);
     cluster.apply(mainstay.endpointSample());
     new DrainGuard(mainstay).create();
     mainstay.awaitSettled(3, 1, LONG);
@@ -197,7 +197,7 @@ class ProtectionE2E {
   @Test
   @Order(6)
   void commandInTheRefusalAllowsTheDeletion() {
-    // Given a new installation with the value turned off
+    // Given
     mainstay = Mainstay.install(cluster);
     String refusal = delete(NAMESPACE).stderr();
 
@@ -226,7 +226,7 @@ class ProtectionE2E {
         node,
         Map.of(
             "/values.yaml",
-            "deletionGuard: {enabled: true}\n",
+            "image: {repository: %s, tag: %s}\n".formatted((Object[]) Mainstay.IMAGE.split(":", 2)),
             "/etc/lab/admin.conf",
             cluster.kubeconfig(server())));
     String steps =

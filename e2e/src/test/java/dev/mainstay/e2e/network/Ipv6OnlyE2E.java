@@ -172,7 +172,7 @@ class Ipv6OnlyE2E {
     serve();
     mainstay.awaitTolerance(1, LONG);
     var backups = new BackupGuide(mainstay);
-    backups.turnOn();
+    backups.awaitIdle();
     cluster.kubectl("create", "configmap", "before-backup").orThrow("create");
     LabNode node = cluster.node(backups.takeNow().node());
     cluster.kubectl("create", "configmap", "after-backup").orThrow("create");

@@ -47,7 +47,7 @@ class DashboardsE2E {
     // Given
     Mainstay mainstay = SharedCluster.settled();
     KubeadmCluster cluster = mainstay.cluster();
-    new BackupGuide(mainstay).turnOn();
+    new BackupGuide(mainstay).awaitIdle();
     List<JsonNode> objects = Chart.render(ON);
     try (Prometheus prometheus =
         cluster.prometheus(cluster.virtualIp(6), configuration(cluster, objects))) {

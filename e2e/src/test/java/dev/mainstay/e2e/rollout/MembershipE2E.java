@@ -57,19 +57,13 @@ class MembershipE2E {
   static void startWithOneNode() {
     SharedCluster.remove();
     cluster = KubeadmCluster.named(NAME).controlPlaneNodes(1).images(Mainstay.IMAGES).start();
-    mainstay =
-        Mainstay.install(
-            cluster,
-            "backup.enabled=true",
-            DrainGuard.RIGHTS,
-            Mainstay.SERVICE_GUARD,
-            "deletionGuard.enabled=true");
+    mainstay = Mainstay.install(cluster);
     steps = new MembershipSteps(cluster, mainstay);
-    // The manual advises against the guard for a single node that is to be replaced.
+    // The control plane shrinks below three nodes, where the guard would hold every drain.
     cluster.apply(
         Checkout.sample("production.yaml")
             .replace("VIRTUAL_IP", mainstay.virtualIp())
-            .replace("guard: true", "guard: false"));
+            .replace("  actions:", "  disruption: {guard: false}\n  actions:"));
     steps.awaitSettled();
   }
 

@@ -84,7 +84,7 @@ class RollOutE2E {
   void missingImageStopsRollOutAtFirstPod() {
     try (Scene scene = Scene.underLoad()) {
       Set<String> before = readyPods(scene);
-      scene.mainstay().change(NextImage.spec("mainstay/mainstay:never-built"));
+      scene.mainstay().change(NextImage.spec("mainstay.invalid/mainstay:never-built"));
       try {
         scene.awaitCondition(
             "Stalled",

@@ -43,12 +43,13 @@ class ImageScriptsTest {
     assertThat(result.orThrow("the build"))
         .contains(
             "team/mainstay:1 for linux/amd64",
-            "values-production.yaml --set-string image.repository=registry.invalid:5000/team/mainstay,image.tag=1",
-            "image.repository=docker.io/mainstay/mainstay,image.tag=dev-amd64");
+            "--set-string image.repository=registry.invalid:5000/team/mainstay,image.tag=1",
+            "image.repository=mainstay.invalid/mainstay,image.tag=dev-amd64");
     assertThat(result.stderr()).contains("built for linux/amd64").doesNotContain("not found");
     assertThat(folder.resolve("calls"))
         .content()
-        .contains("BASE=amd64/debian:trixie-slim", "tag mainstay/mainstay:dev-amd64 registry");
+        .contains(
+            "BASE=amd64/debian:trixie-slim", "tag mainstay.invalid/mainstay:dev-amd64 registry");
     assertThat(folder.resolve("images/debian:trixie-slim")).hasContent("arm64");
     assertThat(folder.resolve("images/mainstay_mainstay:dev")).doesNotExist();
   }
@@ -84,7 +85,7 @@ class ImageScriptsTest {
     String calls = run("images; rm ~/calls; " + change + "; images; cat ~/calls").orThrow(change);
 
     assertThat(calls.contains("mvnw")).as(calls).isEqualTo(jars);
-    assertThat(calls.contains("-t mainstay/mainstay")).as(calls).isEqualTo(image);
+    assertThat(calls.contains("-t mainstay.invalid/mainstay")).as(calls).isEqualTo(image);
   }
 
   @ParameterizedTest
@@ -105,7 +106,7 @@ class ImageScriptsTest {
 
     // Then
     String calls = result.orThrow(variables);
-    assertThat(calls).contains("-t mainstay/mainstay");
+    assertThat(calls).contains("-t mainstay.invalid/mainstay");
     assertThat(calls.contains("pull -q debian:trixie-slim")).as(calls).isEqualTo(pulls);
     assertThat(result.stderr().contains("cannot be pulled")).isEqualTo(warns);
   }

@@ -37,6 +37,7 @@ class ServiceGuardE2E {
   private static final String NO_OPERATOR = "operator.nodeSelector.no-such=node";
 
   private static KubeadmCluster cluster;
+  private static final String ONLY_VIRTUAL_IPS = "serviceGuard.nodeAddresses=false";
   private static Helm helm;
 
   @BeforeAll
@@ -56,12 +57,12 @@ class ServiceGuardE2E {
   @Order(1)
   void policyWaitsForItsCrdAndAnEndpoint() {
     // When, then
-    var _ = helm.upgrade(false, NO_OPERATOR, Mainstay.SERVICE_GUARD, "crds.enabled=false");
+    var _ = helm.upgrade(false, NO_OPERATOR, ONLY_VIRTUAL_IPS, "crds.enabled=false");
     Waiting.sleep(Duration.ofSeconds(3)); // the API server loads policies once a second
     assertAnswer(dryRun("new", VIRTUAL_IP, "6443"), null);
 
     // When, then
-    var _ = helm.upgrade(false, NO_OPERATOR, Mainstay.SERVICE_GUARD);
+    var _ = helm.upgrade(false, NO_OPERATOR, ONLY_VIRTUAL_IPS);
     cluster.kubectl("wait", "crd", "--all", "--for=condition=Established").orThrow("wait");
     assertAnswer(dryRun("new", VIRTUAL_IP, "6443"), null);
 
@@ -151,7 +152,7 @@ class ServiceGuardE2E {
     awaitAdmitted();
 
     // When, then
-    var _ = helm.upgrade(false, NO_OPERATOR, Mainstay.SERVICE_GUARD);
+    var _ = helm.upgrade(false, NO_OPERATOR, ONLY_VIRTUAL_IPS);
     awaitRefused(VIRTUAL_IP);
     cluster.kubectl("delete", "controlplaneendpoints", "--all").orThrow("delete the endpoints");
     awaitAdmitted();
@@ -178,8 +179,7 @@ class ServiceGuardE2E {
         """);
 
     // When
-    var _ =
-        helm.upgrade(false, NO_OPERATOR, Mainstay.SERVICE_GUARD, "serviceGuard.nodeAddresses=true");
+    var _ = helm.upgrade(false, NO_OPERATOR);
 
     // Then
     awaitRefused(node);

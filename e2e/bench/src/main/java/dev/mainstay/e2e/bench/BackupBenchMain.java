@@ -73,7 +73,7 @@ public final class BackupBenchMain {
 
   private void run(BackupOptions options) {
     mainstay.awaitSettled(3, 1, LIMIT);
-    guide.turnOn();
+    guide.awaitIdle();
     var files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
     if (options.export()) {
       new ExportMeasurement(cluster, guide, files).run();

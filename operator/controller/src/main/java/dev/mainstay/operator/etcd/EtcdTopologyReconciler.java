@@ -1,10 +1,12 @@
 package dev.mainstay.operator.etcd;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.etcd.backup.BackupReport;
 import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.config.MalformedEndpoints;
 import dev.mainstay.operator.etcd.drain.io.DrainGuard;
@@ -24,6 +26,9 @@ import dev.mainstay.operator.kube.StatusWriter;
 import dev.mainstay.operator.kube.UnknownAnnotations;
 import dev.mainstay.operator.kube.Unreadable;
 import dev.mainstay.operator.kube.UnreadableReporter;
+import dev.mainstay.operator.status.ConditionResult;
+import dev.mainstay.operator.status.ConditionStatus;
+import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.RootCause;
@@ -193,12 +198,30 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     var backup = backups.plan(topology, drain.status(), fresh);
     var repair = repairs.plan(topology, drain.status());
     var recovery = recoveryFiles.plan(seen.map(s -> s.view().latest().nodes()).orElse(List.of()));
-    status = factory.withBackups(status, backup.status(), topology.getMetadata().getGeneration());
+    BackupReport report = Objects.requireNonNull(backup.status());
+    long generation = topology.getMetadata().getGeneration();
+    status = factory.withBackups(status, report, generation);
+    status = factory.withProtection(status, report.health(), topology.getStatus(), generation);
     var steps =
-        List.of(drain, repair, backup, recovery, FeaturePlan.warning(failedSteps.get(name)));
+        List.of(
+            drain,
+            repair,
+            backup,
+            recovery,
+            FeaturePlan.warning(failedSteps.get(name)),
+            FeaturePlan.warning(ignored(topology.getSpec())));
     List<Warning> ofBackups =
-        backup.status() == null ? List.of() : backup.status().conditions().warnings();
+        report.conditions() == null ? List.of() : report.conditions().warnings();
     return Plan.of(status.withRepairs(repair.status()), List.copyOf(steps), ofBackups);
+  }
+
+  private static @Nullable Warning ignored(EtcdTopologySpec spec) {
+    return spec.external() == null || spec.stacked().clientPort() == 2379
+        ? null
+        : Warnings.ignored(
+            EtcdReason.SETTING_IGNORED,
+            "spec.stacked.clientPort",
+            "with an external etcd. Put the port into each url");
   }
 
   private EtcdTopologyStatus status(
@@ -230,8 +253,9 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     return malformed
         .map(
             m ->
-                factory.stalled(
-                    status, EtcdReason.MALFORMED_ENDPOINT, m.message(), before, generation))
+                new ConditionResult(
+                    ConditionStatus.TRUE, EtcdReason.MALFORMED_ENDPOINT, m.message()))
+        .map(stalled -> factory.replace(status, ConditionType.STALLED, stalled, before, generation))
         .orElse(status);
   }
 

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd;
 
+import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
@@ -8,6 +9,7 @@ import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.etcd.quorum.RestoreRecord;
 import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.etcd.report.History;
+import dev.mainstay.operator.etcd.report.Protection;
 import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.status.ConditionType;
@@ -70,10 +72,24 @@ record Plan(EtcdTopologyStatus status, List<FeaturePlan<?>> steps) {
       String message = "etcd is %s, was %s: %s".formatted(t.to(), t.from(), t.reason());
       events.record(t.to().compareTo(t.from()) < 0, topology, Conditions.reason(t.to()), message);
     }
+    Protection.turnedOff(topology, status)
+        .forEach(text -> events.warning(topology, EtcdReason.PROTECTION_TURNED_OFF, text));
+    for (EtcdReason reason : List.of(EtcdReason.BACKUPS_FAILING, EtcdReason.GUARD_FAILING)) {
+      condition(status, reason)
+          .filter(_ -> before == null || condition(before, reason).isEmpty())
+          .ifPresent(ready -> events.warning(topology, reason, ready.message()));
+    }
     warnings(steps)
         .filter(one -> !Warnings.has(before, one))
         .forEach(
             one ->
                 events.warning(topology, EtcdReason.of(one.reason()).orElseThrow(), one.message()));
+  }
+
+  private static Optional<Condition> condition(EtcdTopologyStatus status, EtcdReason reason) {
+    return Stream.ofNullable(status.conditions())
+        .flatMap(List::stream)
+        .filter(condition -> condition.reason().equals(reason.text()))
+        .findFirst();
   }
 }

@@ -2,9 +2,11 @@ package dev.mainstay.operator.kube;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
@@ -62,6 +64,24 @@ public record StaleStatusReporter(KubernetesClient client, EventRecorder events,
     }
   }
 
+  /** For a resource that is not reconciled until somebody acts. Reports that once. */
+  public void stalled(CustomResource<?, ?> resource, Reason reason, String message) {
+    var edit = StatusEdit.of(client, resource);
+    long generation = resource.getMetadata().getGeneration();
+    edit.status().put("observedGeneration", generation);
+    var conditions =
+        new ConditionSet(edit.conditions(), generation, clock)
+            .put(ConditionType.READY, ConditionStatus.FALSE, reason, message)
+            .put(ConditionType.STALLED, ConditionStatus.TRUE, reason, message)
+            .put(ConditionType.RECONCILING, ConditionStatus.FALSE, reason, message)
+            .toList();
+    edit.status().remove(REMOVED);
+    var after = conditions.stream().map(c -> stays(c, reason) ? c : unknown(c, reason, message));
+    if (write(edit, after.toList(), reason, message)) {
+      events.warning(resource, reason, message);
+    }
+  }
+
   /** For an EtcdTopology whose reconcile keeps failing. No node may be taken down meanwhile. */
   public void failed(EtcdTopology topology, Exception error) {
     String message =
@@ -85,6 +105,9 @@ public record StaleStatusReporter(KubernetesClient client, EventRecorder events,
   private List<Condition> withdraw(StatusEdit edit, Reason reason, String message) {
     if (edit.status().remove(REMOVED).has("state")) {
       edit.status().put("state", State.Unknown.name());
+    }
+    if (edit.status().get("protection") instanceof ObjectNode protection) {
+      protection.put("backups", ProtectionStatus.UNKNOWN).remove("backupsMessage");
     }
     return edit.conditions().stream()
         .map(c -> stays(c, reason) ? c : unknown(c, reason, message + notes(c, edit)))

@@ -34,6 +34,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.runtime.config.CertificateFiles;
 import dev.mainstay.operator.runtime.config.Settings;
+import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.CertificateDates;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -48,6 +49,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of a replica that observe. They run as long as the process, also without the API. */
@@ -111,7 +113,8 @@ final class Probes implements AutoCloseable {
     Supplier<CertificateFiles> files =
         () -> new CertificateFiles(settings, clusterCa.get(), etcdSecrets());
     certificates =
-        new CertificateWatch(settings.apiPort(), served -> files.get().dates(served), nanos);
+        new CertificateWatch(
+            settings.apiPort(), served -> withNodeFiles(files.get().dates(served)), nanos);
     refusals =
         new CertificateRefusals(certificates, observer, () -> files.get().clusterAuthorities());
     components =
@@ -254,5 +257,9 @@ final class Probes implements AutoCloseable {
     etcd.close();
     etcdMetrics.close();
     observer.close();
+  }
+
+  private List<CertificateDate> withNodeFiles(List<CertificateDate> own) {
+    return Stream.concat(own.stream(), etcd.nodeCertificates().stream()).toList();
   }
 }

@@ -15,6 +15,9 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
   /** A new CA has to reach every node and client. */
   private static final Duration CA_NOTICE = Duration.ofDays(365);
 
+  /** A node's files are read only twice an hour, so no short life makes up for this. */
+  private static final Duration LEAST_NOTICE_FOR_FILES = Duration.ofDays(7);
+
   /** What a certificate is for. */
   public enum Kind {
     API_SERVER("API server's certificate on "),
@@ -22,7 +25,9 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
     ETCD_CLIENT_IN_SECRET("etcd client certificate in "),
     CLUSTER_CA("cluster's CA on "),
     ETCD_CA("etcd CA on "),
-    ETCD_CA_IN_SECRET("etcd CA in ");
+    ETCD_CA_IN_SECRET("etcd CA in "),
+    FILE("certificate "),
+    CA_FILE("CA ");
 
     private final String title;
 
@@ -31,7 +36,7 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
     }
 
     boolean authority() {
-      return this == CLUSTER_CA || this == ETCD_CA || this == ETCD_CA_IN_SECRET;
+      return this == CLUSTER_CA || this == ETCD_CA || this == ETCD_CA_IN_SECRET || this == CA_FILE;
     }
 
     String title(String place) {
@@ -44,6 +49,21 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
         kind, place, certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant());
   }
 
+  /** One of kubeadm's files. */
+  public static CertificateDate inFile(String path, String node, Instant from, Instant until) {
+    Kind kind = path.endsWith("ca.crt") ? Kind.CA_FILE : Kind.FILE;
+    return new CertificateDate(kind, path + " on " + node, from, until);
+  }
+
+  boolean isFileOf(String node) {
+    return kind == Kind.FILE && place.endsWith(" on " + node);
+  }
+
+  /** Whether somebody should be renewing it now. The replacement of a CA takes months. */
+  public boolean awaitsRenewal(Instant now) {
+    return due(now) && !kind.authority();
+  }
+
   public boolean expired(Instant now) {
     return now.isAfter(notAfter);
   }
@@ -52,6 +72,7 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
   boolean due(Instant now) {
     Duration left = Duration.between(now, notAfter);
     return expired(now)
+        || (kind == Kind.FILE && left.compareTo(LEAST_NOTICE_FOR_FILES) <= 0)
         || (left.compareTo(kind.authority() ? CA_NOTICE : NOTICE) <= 0
             && left.compareTo(Duration.between(notBefore, notAfter).dividedBy(4)) <= 0);
   }

@@ -15,17 +15,9 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
 
   /** The condition CertificatesValid of an endpoint. No text changes from day to day. */
   public ConditionResult line() {
-    List<CertificateDate> due = byExpiry().stream().filter(date -> date.due(now)).toList();
+    List<CertificateDate> due = due();
     if (!due.isEmpty()) {
-      String more = due.size() > NAMED ? "The status page lists more. " : "";
-      return new ConditionResult(
-          ConditionStatus.FALSE,
-          reason(due),
-          due.stream().limit(NAMED).map(this::expiry).collect(Collectors.joining())
-              + more
-              + due.stream().map(this::remedy).distinct().collect(Collectors.joining())
-              + "See docs/certificates.md. "
-              + notChecked());
+      return new ConditionResult(ConditionStatus.FALSE, reason(due), advice(due) + notChecked());
     }
     if (!read.anyServed()) {
       return ConditionResult.unknown(
@@ -39,6 +31,29 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
                 byExpiry().getFirst().notAfter(),
                 read.dates().stream().map(this::title).collect(Collectors.joining(", ")),
                 notChecked()));
+  }
+
+  /** The same condition of an EtcdTopology; empty while nothing has to be renewed. */
+  public Optional<ConditionResult> lineOfEtcd() {
+    return Optional.of(due())
+        .filter(due -> !due.isEmpty())
+        .map(
+            due ->
+                new ConditionResult(
+                    ConditionStatus.FALSE,
+                    due.getFirst().expired(now) ? EtcdReason.EXPIRED : EtcdReason.EXPIRING,
+                    advice(due).strip()));
+  }
+
+  private List<CertificateDate> due() {
+    return byExpiry().stream().filter(date -> date.due(now)).toList();
+  }
+
+  private String advice(List<CertificateDate> due) {
+    return due.stream().limit(NAMED).map(this::expiry).collect(Collectors.joining())
+        + (due.size() > NAMED ? "The status page lists more. " : "")
+        + due.stream().map(this::remedy).distinct().collect(Collectors.joining())
+        + "See docs/certificates.md. ";
   }
 
   /** For the top of a page; empty while nothing has to be renewed. */
@@ -98,6 +113,10 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
     if (date.kind() == Kind.ETCD_CLIENT_IN_SECRET) {
       return "Put a new certificate into the Secret. ";
     }
+    if (date.place().contains("/kubelet.conf")) {
+      return "Let kubelet.conf name the kubelet's rotating certificate: kubeadm init phase"
+          + " kubelet-finalize all. ";
+    }
     String step =
         switch (layout) {
           case KUBEADM -> "run kubeadm certs renew all, and restart the control plane's pods";
@@ -116,6 +135,17 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
             ? ""
             : "the %s (no answer); "
                 .formatted(Kind.API_SERVER.title(String.join(", ", read.silent())));
+    List<String> unread =
+        read.dates().stream()
+            .filter(date -> date.kind() == Kind.API_SERVER)
+            .map(CertificateDate::place)
+            .filter(node -> read.dates().stream().noneMatch(date -> date.isFileOf(node)))
+            .toList();
+    if (read.dates().stream().anyMatch(date -> date.kind() == Kind.FILE)) {
+      return "Not checked: %s%sthe kubelets' rotating certificates, and copies of kubeconfig files."
+          .formatted(
+              silent, unread.isEmpty() ? "" : "the files on " + String.join(", ", unread) + "; ");
+    }
     String command =
         switch (layout) {
           case KUBEADM -> "kubeadm certs check-expiration";

@@ -104,7 +104,10 @@ public enum EndpointReason implements Reason {
   RECONCILE_FAILED("ReconcileFailed"),
   NO_OPERATOR_LEADS("NoOperatorLeads"),
   SPEC_UNREADABLE("SpecUnreadable"),
+  // An Event.
+  PROTECTION_TURNED_OFF("ProtectionTurnedOff"),
   // Warnings.
+  SETTING_IGNORED("SettingIgnored"),
   HANDSHAKES_BLOCKED("HandshakesBlocked"),
   TRACK_FILES_UNREAD("TrackFilesUnread"),
   SOURCE_ADDRESS_LOST("SourceAddressLost"),

@@ -17,6 +17,13 @@ public enum EtcdReason implements Reason {
   SPLIT_BRAIN("SplitBrain"),
   // Ready, while the state is unknown.
   PROBE_FAILED("ProbeFailed"),
+  // Ready, while etcd works and a protection does not; also Events.
+  BACKUPS_FAILING("BackupsFailing"),
+  GUARD_FAILING("GuardFailing"),
+  // An Event.
+  PROTECTION_TURNED_OFF("ProtectionTurnedOff"),
+  // A warning.
+  SETTING_IGNORED("SettingIgnored"),
   // QuorumAvailable.
   QUORATE("Quorate"),
   CREDENTIALS_MISSING("CredentialsMissing"),

@@ -42,7 +42,10 @@ public enum PoolReason implements Reason {
   PORT_RESERVED("PortReserved"),
   TRAFFIC_POLICY("TrafficPolicy"),
   NO_READY_POD("NoReadyPod"),
-  // A warning.
+  // Ready and Stalled.
+  POOLS_DISABLED("PoolsDisabled"),
+  // Warnings.
+  SETTING_IGNORED("SettingIgnored"),
   NODE_LACKS_IPV6("NodeLacksIPv6"),
 
   // Only Events.

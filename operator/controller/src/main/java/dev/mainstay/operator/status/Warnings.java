@@ -32,6 +32,11 @@ public final class Warnings {
         Excerpt.cut(message.strip(), ConditionSet.MAX_MESSAGE));
   }
 
+  /** A field that is set in vain. {@code when} goes on after "has no effect". */
+  public static Warning ignored(Reason reason, String field, String when) {
+    return of(reason, field, "%s has no effect %s.".formatted(field, when));
+  }
+
   /** The value of {@code status.warnings}. Also an empty list is written: see {@link #has}. */
   public static List<Warning> listed(Stream<Warning> warnings) {
     return warnings.limit(MOST).toList();

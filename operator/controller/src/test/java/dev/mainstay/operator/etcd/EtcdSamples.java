@@ -131,6 +131,8 @@ public final class EtcdSamples {
         null,
         Map.of(),
         false,
+        null,
+        false,
         null);
   }
 

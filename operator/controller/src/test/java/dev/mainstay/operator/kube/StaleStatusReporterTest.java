@@ -2,8 +2,10 @@ package dev.mainstay.operator.kube;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.operator.status.PoolReason;
 import dev.mainstay.operator.training.StandInApi;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -109,6 +111,35 @@ class StaleStatusReporterTest {
       assertThat(after.members().getFirst().safeToDisrupt()).isFalse();
       assertThat(after.drainGuard()).isEqualTo(read.getStatus().drainGuard());
       assertThat(after.probe()).isEqualTo(read.getStatus().probe());
+    }
+  }
+
+  @Test
+  void poolThatIsNotReconciledSaysSoOnce(@TempDir Path folder) throws Exception {
+    try (var api = new StandInApi(folder);
+        var client = api.client()) {
+      // Given
+      String pool =
+          """
+          metadata: {name: lan}
+          spec: {addresses: [192.0.2.200]}
+          status: {conditions: [{type: Available, status: "True", reason: Served}]}
+          """;
+      var stored = client.resource(new KubeJson().unmarshal(pool, AddressPool.class));
+      Clock clock = Clock.systemUTC();
+      var reporter =
+          new StaleStatusReporter(client, new KubeEventRecorder(client, "a", clock), clock);
+
+      // When
+      reporter.stalled(stored.create(), PoolReason.POOLS_DISABLED, "Off.");
+      AddressPool once = stored.get();
+      reporter.stalled(once, PoolReason.POOLS_DISABLED, "Off.");
+
+      // Then
+      assertThat(once.getStatus().conditions())
+          .map(c -> c.type() + " " + c.status())
+          .containsExactly("Available Unknown", "Ready False", "Reconciling False", "Stalled True");
+      assertThat(stored.get().getMetadata()).isEqualTo(once.getMetadata());
     }
   }
 }

@@ -69,7 +69,7 @@ class DrainLoopTest {
       // When
       cordon(loop, false);
       awaitGuards(loop);
-      loop.objects().patch(TOPOLOGIES, "main", "{\"spec\": {\"disruption\": null}}");
+      loop.objects().patch(TOPOLOGIES, "main", "{\"spec\": {\"disruption\": {\"guard\": false}}}");
 
       // Then
       loop.eventually(() -> assertThat(loop.names(BUDGETS)).isEmpty());

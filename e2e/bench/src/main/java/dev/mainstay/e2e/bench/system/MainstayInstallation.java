@@ -114,7 +114,7 @@ public final class MainstayInstallation implements Installation {
 
   @Override
   public void installForDrains() {
-    install(List.of(DrainGuard.RIGHTS));
+    install(List.of());
     new DrainGuard(mainstay()).turnOn();
   }
 
@@ -188,7 +188,6 @@ public final class MainstayInstallation implements Installation {
   @Override
   public void prepareSlowLeader() {
     String production = Checkout.sample("production.yaml").split("---\n", -1)[1];
-    mainstay().set(DrainGuard.RIGHTS, "backup.enabled=true");
     cluster.apply(production.replace("moveSlowLeader: true", "moveSlowLeader: false"));
     mainstay()
         .awaitEtcd(

@@ -70,6 +70,7 @@ public final class BackupMain {
           null,
           false,
           null,
+          null,
           null);
     }
   }

@@ -43,7 +43,8 @@ final class Messages {
                 result.oldData(),
                 result.historyLimited(),
                 result.keysDigest(),
-                result.newerStore()));
+                result.newerStore(),
+                result.certificates()));
   }
 
   static byte[] encode(SendResult result) throws IOException {

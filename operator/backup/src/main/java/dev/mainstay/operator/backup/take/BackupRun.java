@@ -184,7 +184,8 @@ public final class BackupRun {
         pod.folders().data().oldestSetAside(pod.log()).orElse(null),
         new LimitedBackups(pod.folders().backups()).any(),
         keys.digest(),
-        newerStore);
+        newerStore,
+        order.stacked() ? NodeCertificates.read(pod.folders().kubernetes(), pod.log()) : null);
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {

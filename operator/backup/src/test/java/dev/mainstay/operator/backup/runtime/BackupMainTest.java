@@ -60,7 +60,7 @@ class BackupMainTest {
         Messages.encode(
             new TakeResult(
                 failure, backup, 1, null, null, failure, null, null, false, true, changes, oldData,
-                false, null, null));
+                false, null, null, null));
 
     // Then
     assertThat(json).hasSizeLessThan(3 * 1024);

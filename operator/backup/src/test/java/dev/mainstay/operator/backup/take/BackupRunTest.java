@@ -242,7 +242,7 @@ class BackupRunTest {
         .isEqualTo(
             new TakeResult(
                 null, null, 0, null, null, null, null, null, false, false, List.of(), null, false,
-                null, null));
+                null, null, null));
     assertThat(Files.getAttribute(restore, "unix:ino")).isEqualTo(inode);
     assertThat(node.backups.resolve("bin/etcdctl")).content().contains("exit 1");
     assertThat(node.backups.resolve("bin/etcdutl")).doesNotExist();

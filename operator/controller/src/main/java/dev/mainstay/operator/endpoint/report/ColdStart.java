@@ -40,6 +40,23 @@ public final class ColdStart {
           EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
           "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
     }
+    return of(snapshot, snapshot.view().kubeletServers());
+  }
+
+  /**
+   * Whether no node could start. One kubelet that needs no virtual IP brings it up for the rest.
+   */
+  static boolean isImpossible(EndpointFacts snapshot) {
+    return of(snapshot).truth() == ConditionStatus.FALSE
+        && snapshot.nodes().keySet().stream().allMatch(node -> waits(snapshot, node));
+  }
+
+  private static boolean waits(EndpointFacts snapshot, String node) {
+    String server = snapshot.view().kubeletServers().getOrDefault(node, "");
+    return of(snapshot, Map.of(node, server)).truth() == ConditionStatus.FALSE;
+  }
+
+  private static ConditionResult of(EndpointFacts snapshot, Map<String, String> servers) {
     List<IpAddress> virtualIps = new ArrayList<>(snapshot.addresses());
     snapshot
         .cluster()
@@ -49,7 +66,7 @@ public final class ColdStart {
         virtualIps,
         snapshot.clientPort().listeningPort(new PortSlot(snapshot.allocation().slot())),
         snapshot.nodes().values().stream().collect(Collectors.toMap(Node::name, Node::internalIps)),
-        snapshot.view().kubeletServers(),
+        servers,
         snapshot.findings().resolved());
   }
 

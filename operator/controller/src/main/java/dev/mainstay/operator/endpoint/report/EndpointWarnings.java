@@ -14,10 +14,12 @@ final class EndpointWarnings {
 
   static List<Warning> of(EndpointFacts snapshot, EndpointPlan plan) {
     return Warnings.listed(
-        Stream.of(
-                LostAddresses.check(snapshot, plan),
-                BlockedHandshakes.check(snapshot.healthyReports().values(), plan.port()),
-                UnreadTrackFiles.check(snapshot.reports()))
-            .flatMap(Optional::stream));
+        Stream.concat(
+            Stream.of(
+                    LostAddresses.check(snapshot, plan),
+                    BlockedHandshakes.check(snapshot.healthyReports().values(), plan.port()),
+                    UnreadTrackFiles.check(snapshot.reports()))
+                .flatMap(Optional::stream),
+            IgnoredSettings.of(snapshot.spec(), snapshot.nodes().keySet()).stream()));
   }
 }

@@ -71,6 +71,9 @@ final class Progress {
     if (worst.truth() != ConditionStatus.TRUE) {
       return new ConditionResult(ConditionStatus.FALSE, worst.reason(), worst.message());
     }
+    if (ColdStart.isImpossible(snapshot)) {
+      return others.coldStart();
+    }
     Set<String> silent = FaultTolerance.silent(snapshot);
     String message =
         silent.isEmpty()

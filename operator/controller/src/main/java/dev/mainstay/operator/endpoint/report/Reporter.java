@@ -15,6 +15,7 @@ import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.StatusWriter;
+import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
@@ -66,6 +67,9 @@ public final class Reporter {
 
     /** The last warning of an expiry; null while no certificate has to be renewed. */
     private @Nullable SentEvent certificateWarning;
+
+    /** Whether the opening of the redirect's port has had its Event. */
+    private boolean openedPort;
 
     public ReportMemory(LongSupplier nanos, Timer holderInDoubt, PlannedMoves plannedMoves) {
       this.plannedMoves = plannedMoves;
@@ -119,6 +123,7 @@ public final class Reporter {
                 memory.forbidden.time(BackendHealth.anyForbids(snapshot))),
             failovers(snapshot, memory, outcome, moves));
     warnOfCertificates(snapshot, memory, after);
+    warnOfOpenedPort(snapshot, memory);
     if (before != null
         && after.equals(before.with(before.conditions(), null))
         && !Heartbeat.due(before, snapshot.now())) {
@@ -133,6 +138,21 @@ public final class Reporter {
     return UpdateControl.patchStatus(
         carrier(
             snapshot.endpoint(), after.with(after.conditions(), Heartbeat.stamp(snapshot.now()))));
+  }
+
+  private void warnOfOpenedPort(EndpointFacts snapshot, ReportMemory memory) {
+    boolean opens =
+        !snapshot.spec().loadBalancer().closesRedirectPort()
+            && NodeConfig.any(
+                snapshot.nodeConfigs().values(), c -> !c.head().ports().closed().isEmpty());
+    if (opens && !memory.openedPort) {
+      events.warning(
+          snapshot.endpoint(),
+          EndpointReason.PROTECTION_TURNED_OFF,
+          "spec.loadBalancer.closeRedirectPort is false, so HAProxy's own port is a second way to"
+              + " the API on every node. Close it in your firewall: docs/ports.md.");
+    }
+    memory.openedPort = opens;
   }
 
   /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The two conditions about backups. A resource without spec.backup has neither. */
+/** The two conditions about backups. A resource has neither while backups are off. */
 public record BackupConditions(
     ConditionResult current, ConditionResult restorable, List<Warning> warnings) {
   private static final Duration GRACE = Duration.ofMinutes(10);
@@ -42,14 +42,17 @@ public record BackupConditions(
           ConditionStatus.UNKNOWN,
           EtcdReason.OWN_SNAPSHOTS,
           ("%1$s takes snapshots itself, and Mainstay takes none. See them with: %1$s etcd-snapshot"
-                  + " ls. Set etcd-snapshot-schedule-cron in %2$s. Then remove spec.backup.")
-              .formatted(program, layout.configuration()));
+                  + " ls. Set etcd-snapshot-schedule-cron in %2$s.%3$s")
+              .formatted(
+                  program,
+                  layout.configuration(),
+                  spec.backup() == null ? "" : " Then remove spec.backup."));
     }
     if (settings == null) {
       return refused(
           ConditionStatus.FALSE,
           EtcdReason.NOT_ALLOWED,
-          "spec.backup is set, but the chart does not allow backups. Set its value backup.enabled to true.");
+          "The chart does not allow backups. Set its value backup.enabled to true.");
     }
     if (external != null && !settings.etcdSecrets().contains(external.secretRef().name())) {
       return refused(

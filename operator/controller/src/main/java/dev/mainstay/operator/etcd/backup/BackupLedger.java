@@ -128,7 +128,8 @@ public final class BackupLedger {
             old.oldData(),
             old.historyLimited(),
             old.keys(),
-            old.newerSecret());
+            old.newerSecret(),
+            old.certificates());
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -178,6 +179,7 @@ public final class BackupLedger {
                 null,
                 null,
                 null,
+                null,
                 null));
   }
 
@@ -194,14 +196,11 @@ public final class BackupLedger {
     TakeResult taken = outcome.taken();
     Problem problem = outcome.local();
     // A pod that has failed may not have seen the folder.
-    boolean listed = taken != null && (problem == null || taken.newest() != null);
+    TakeResult listed = taken != null && (problem == null || taken.newest() != null) ? taken : null;
     boolean shortened =
-        (taken != null && listed)
-            ? taken.historyShortened()
-            : NodeProblem.of(before).historyShortened();
+        listed != null ? listed.historyShortened() : NodeProblem.of(before).historyShortened();
     List<KeyChange> keyChanges =
-        Optional.ofNullable(taken)
-            .filter(_ -> listed)
+        Optional.ofNullable(listed)
             .map(TakeResult::keyChanges)
             .orElse(NodeProblem.of(before).keyChanges());
     var found = new NodeProblem(shortened, keyChanges, problem == null ? null : problem.message());
@@ -209,22 +208,24 @@ public final class BackupLedger {
         task.node(),
         outcome.time(),
         task.takesBackup() ? outcome.time() : before.attemptTime(),
-        taken != null && listed ? taken.count() : before.count(),
-        listed ? proven(outcome).orElse(null) : before.newest(),
+        listed != null ? listed.count() : before.count(),
+        listed != null ? proven(outcome).orElse(null) : before.newest(),
         found.text(),
-        taken != null && listed ? taken.oldestTime() : before.oldestTime(),
+        listed != null ? listed.oldestTime() : before.oldestTime(),
         Optional.ofNullable(taken).map(TakeResult::provenTools).orElse(before.provenTools()),
         before.unusableImage(),
         found.details(),
         task.joined() ? task.order().clusterId() : null,
-        taken != null && listed && task.joined() ? taken.oldData() : before.oldData(),
-        (taken != null && listed)
-            ? (taken.historyLimited() ? Boolean.TRUE : null)
-            : before.historyLimited(),
+        listed != null && task.joined() ? listed.oldData() : before.oldData(),
+        listed != null ? (listed.historyLimited() ? Boolean.TRUE : null) : before.historyLimited(),
         keys(before.keys(), taken == null ? null : taken.keysDigest(), outcome.time()),
-        (taken != null && listed)
-            ? Optional.ofNullable(taken.newerStore()).map(StoreVersion::line).orElse(null)
-            : before.newerSecret());
+        listed != null
+            ? Optional.ofNullable(listed.newerStore()).map(StoreVersion::line).orElse(null)
+            : before.newerSecret(),
+        Optional.ofNullable(taken)
+            .map(TakeResult::certificates)
+            .map(NodeCertificates::forStatus)
+            .orElse(before.certificates()));
   }
 
   private static @Nullable Keys keys(@Nullable Keys before, @Nullable String digest, String time) {

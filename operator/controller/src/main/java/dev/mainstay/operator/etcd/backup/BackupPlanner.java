@@ -112,10 +112,7 @@ public record BackupPlanner(
     if (last == null || noReadyNodeHasABackup()) {
       return sinceAttempt(FIRST_RETRY) || extraDue();
     }
-    Duration interval =
-        cluster.voterMissing() && interval().compareTo(WITH_VOTER_MISSING) < 0
-            ? WITH_VOTER_MISSING
-            : interval();
+    Duration interval = intervalInForce();
     // The next backup must be proven, not only begun, when the interval ends.
     Duration lead =
         POD_START.plusMillis(last.saveMillis() + last.restoreMillis() + last.proveMillis());
@@ -126,6 +123,12 @@ public record BackupPlanner(
         || (Times.passed(last.time(), interval, now)
             && sinceAttempt(FIRST_RETRY)
             && !Times.past(last.time(), now).equals(Instant.EPOCH));
+  }
+
+  public Duration intervalInForce() {
+    return cluster.voterMissing() && interval().compareTo(WITH_VOTER_MISSING) < 0
+        ? WITH_VOTER_MISSING
+        : interval();
   }
 
   /** Whether a pod has seen another key since the last attempt. */
@@ -247,6 +250,7 @@ public record BackupPlanner(
   /** Two followers take turns, so only the leader's node needs a pod for this. */
   private Duration betweenVisits(NodeBackups node) {
     return NodeProblem.of(node).failure() == null
+            && NodeCertificates.dates(node).noneMatch(date -> date.awaitsRenewal(now))
         ? interval().multipliedBy(2)
         : shorter(interval(), FIRST_RETRY.multipliedBy(5));
   }
@@ -262,7 +266,7 @@ public record BackupPlanner(
         snapshot,
         offsite,
         settings.keys(),
-        Objects.requireNonNullElse(spec.keepDays(), 0),
+        spec.keepDays(),
         snapshot != null && requested(),
         status.nodes().stream()
             .flatMap(n -> Stream.ofNullable(n.provenTools()))

@@ -8,6 +8,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologySpec.ActionMode;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.External;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.api.v1alpha1.RepairStatus;
 import dev.mainstay.api.v1alpha1.RestoreStatus;
 import dev.mainstay.operator.etcd.client.Urls;
@@ -51,6 +52,8 @@ import org.jspecify.annotations.Nullable;
  *     without {@code repairs}
  * @param onlyMoves whether no other repair is asked for than the move of a slow leader
  * @param restore as the leader has last written it; null without a restore
+ * @param guardAsked whether spec.disruption.guard is true, and not only on by default
+ * @param protection as the leader has last written it; null before that
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MonitorConfig(
@@ -65,7 +68,9 @@ public record MonitorConfig(
     @Nullable RepairStatus repairs,
     Map<String, String> replicas,
     boolean onlyMoves,
-    @Nullable RestoreStatus restore) {
+    @Nullable RestoreStatus restore,
+    boolean guardAsked,
+    @Nullable ProtectionStatus protection) {
   private static final int CLIENT_PORT = 2379;
   private static final Map<String, String> ETCD_ROLE = Map.of(Labels.ETCD, "true");
   private static final Map<String, String> KUBEADM_ROLE = Map.of(Labels.CONTROL_PLANE, "");
@@ -78,7 +83,7 @@ public record MonitorConfig(
 
   /** False if nobody knows which servers the resource means, and it has no guard to keep. */
   public static boolean isNeeded(EtcdTopology topology) {
-    return topology.getSpec().guardsDrains()
+    return DrainReport.isOn(topology)
         || Stream.of("spec.topology", "spec.stacked", "spec.external")
             .noneMatch(field -> Unreadable.has(topology, field));
   }
@@ -95,7 +100,7 @@ public record MonitorConfig(
     // An unreadable resource is only observed, and the guard's objects stay.
     boolean unreadable = Unreadable.is(topology);
     GuardStatus guard =
-        spec.guardsDrains() || Unreadable.has(topology, "spec.disruption")
+        DrainReport.isOn(topology) || Unreadable.has(topology, "spec.disruption")
             ? DrainReport.stored(topology)
             : null;
     RepairStatus repairs = spec.wantsAnyRepair() && !unreadable ? repairStatus(topology) : null;
@@ -140,7 +145,9 @@ public record MonitorConfig(
             ? Map.of()
             : addresses(nodes.stream().filter(selector.or(node -> node.matches(Map.of())))),
         repairs != null && !spec.wantsRepairs(),
-        topology.getStatus() == null ? null : topology.getStatus().restore());
+        topology.getStatus() == null ? null : topology.getStatus().restore(),
+        spec.guardsDrains(),
+        topology.getStatus() == null ? null : topology.getStatus().protection());
   }
 
   /** Whether the mode is Repair. */

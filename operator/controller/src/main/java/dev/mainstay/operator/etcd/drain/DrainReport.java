@@ -9,6 +9,7 @@ import dev.mainstay.api.v1alpha1.GuardStatus.Waiting;
 import dev.mainstay.operator.etcd.drain.DrainFacts.MoveError;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Notice;
 import dev.mainstay.operator.etcd.quorum.MemberResult;
+import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.etcd.safety.DrainSafety;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the results of one decision, and puts them into words for the status and for Events. */
@@ -76,7 +78,16 @@ public final class DrainReport {
 
   void unsafe(String node) {
     DrainSafety.OfNode judged = facts.safety().of(node);
-    waits(node, judged.reason(), judged.message());
+    boolean small =
+        facts.safety().observed()
+            && facts.safety().view().quorum().filter(q -> q.voters() < 3).isPresent();
+    waits(
+        node,
+        judged.reason(),
+        judged.message()
+            + (small
+                ? " If etcd is to stay below three voters, set spec.disruption to {guard: false}."
+                : ""));
   }
 
   void permitTaken(String node, String holder) {
@@ -269,6 +280,25 @@ public final class DrainReport {
 
   private List<String> names(Predicate<GuardedNode> wanted) {
     return nodes.stream().filter(wanted).map(GuardedNode::name).toList();
+  }
+
+  /** Without the field, the leader decides, and the other replicas see that in the status. */
+  public static boolean isOn(EtcdTopology topology) {
+    return topology.getSpec().guardsDrains()
+        || (topology.getSpec().guardsByDefault()
+            && topology.getStatus() != null
+            && topology.getStatus().drainGuard() != null);
+  }
+
+  /** Whether a drain that should wait would not. A cordoned node may have been released. */
+  public static boolean isFailing(GuardStatus state) {
+    return !Disruptions.gone(state).containsAll(state.unguarded())
+        || Stream.of(
+                DrainReason.SAFETY_UNKNOWN,
+                DrainReason.MAINTENANCE_DISABLED,
+                DrainReason.ANOTHER_GUARD_ACTIVE,
+                DrainReason.GUARD_FAILED)
+            .anyMatch(reason -> reason.text().equals(state.reason()));
   }
 
   public static GuardStatus stored(EtcdTopology topology) {

@@ -181,6 +181,7 @@ final class EtcdMonitor {
     return Recommender.withoutOwnRemovals(
         new SlowMember(facts, known)
             .withCommand(status.withBackup(watch.backup(), status.conditions()))
+            .withProtection(watch.protection())
             .withRepairs(
                 repairs == null ? null : with.journal().complete(watch.topology(), repairs))
             .withAdvice(

@@ -1,6 +1,7 @@
 package dev.mainstay.operator.etcd.monitor;
 
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.operator.etcd.backup.NodeCertificates;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.config.MonitorConfig;
@@ -13,7 +14,9 @@ import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.etcd.report.PageReporter;
 import dev.mainstay.operator.etcd.report.StatusFactory;
 import dev.mainstay.operator.etcd.safety.Disruptions;
+import dev.mainstay.operator.status.CertificateDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +123,15 @@ public final class EtcdMonitors implements EtcdSource, DrainClient, RepairClient
     return all.isEmpty() ? List.of(noTopology.get()) : all;
   }
 
+  /** The certificates in the nodes' files, as the backup pods have last seen them. */
+  public List<CertificateDate> nodeCertificates() {
+    return running.values().stream()
+        .map(r -> NodeCertificates.dates(r.watch().backup()))
+        .filter(dates -> !dates.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
   /** The nodes whose member refused connections in the latest round. */
   public Set<String> refusing() {
     return running.values().stream()
@@ -150,11 +162,12 @@ public final class EtcdMonitors implements EtcdSource, DrainClient, RepairClient
     return guardedWatch().map(MonitorConfig::guard);
   }
 
+  /** The oldest resource that asks for the guard, or else the oldest that has it by default. */
   private Optional<MonitorConfig> guardedWatch() {
     return running.values().stream()
         .map(EtcdMonitor::watch)
         .filter(w -> w.guard() != null)
-        .findFirst();
+        .min(Comparator.comparing(w -> !w.guardAsked()));
   }
 
   @Override

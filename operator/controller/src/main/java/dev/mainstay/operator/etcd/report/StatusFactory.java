@@ -10,7 +10,10 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.api.v1alpha1.RestoreStatus;
+import dev.mainstay.operator.etcd.backup.BackupConditions;
+import dev.mainstay.operator.etcd.backup.BackupHealth;
 import dev.mainstay.operator.etcd.backup.BackupReport;
+import dev.mainstay.operator.etcd.backup.NodeCertificates;
 import dev.mainstay.operator.etcd.client.Member;
 import dev.mainstay.operator.etcd.observe.EtcdObservation;
 import dev.mainstay.operator.etcd.quorum.MemberResult.Vote;
@@ -19,11 +22,15 @@ import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.safety.Disruption;
 import dev.mainstay.operator.etcd.safety.Disruptions;
 import dev.mainstay.operator.status.AddressSurvival;
+import dev.mainstay.operator.status.CertificateDates;
+import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.status.ComponentHealth;
+import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Timestamps;
 import java.time.Clock;
 import java.time.Duration;
@@ -120,17 +127,18 @@ public final class StatusFactory {
     return status.withDisruption(Objects.requireNonNull(status.disruption()).withGuard(guard));
   }
 
-  /** Adds the backups, or removes their conditions if {@code backups} is null. */
+  /** Adds the backups, or removes their conditions if they are off. */
   public EtcdTopologyStatus withBackups(
-      EtcdTopologyStatus status, @Nullable BackupReport backups, long generation) {
+      EtcdTopologyStatus status, BackupReport backups, long generation) {
     ConditionSet all = set(status, generation);
-    if (backups == null) {
+    BackupConditions conditions = backups.conditions();
+    if (conditions == null) {
       var types = List.of(BACKUP_CURRENT.text(), BACKUP_RESTORABLE.text());
       return status.withBackup(
           null, all.toList().stream().filter(c -> !types.contains(c.type())).toList());
     }
-    all.put(BACKUP_CURRENT, backups.conditions().current());
-    all.put(BACKUP_RESTORABLE, backups.conditions().restorable());
+    all.put(BACKUP_CURRENT, conditions.current());
+    all.put(BACKUP_RESTORABLE, conditions.restorable());
     return status.withBackup(backups.status(), all.toList());
   }
 
@@ -146,26 +154,46 @@ public final class StatusFactory {
         .withRestore(before == null ? null : before.restore());
   }
 
-  /**
-   * The same status with Stalled set, for a mistake in the spec that lets the observation go on.
-   */
-  public EtcdTopologyStatus stalled(
+  /** Adds what backups and guard have to say about Ready and the certificates. */
+  public EtcdTopologyStatus withProtection(
       EtcdTopologyStatus status,
-      EtcdReason reason,
-      String message,
+      BackupHealth backups,
+      @Nullable EtcdTopologyStatus before,
+      long generation) {
+    var protection = Protection.of(before, status, backups, clock.instant());
+    EtcdTopologyStatus result = status.withProtection(protection.status());
+    ConditionResult lapse = protection.lapse();
+    if (lapse != null && has(status, ConditionType.READY, ConditionStatus.TRUE)) {
+      result = replace(result, ConditionType.READY, lapse, before, generation);
+    }
+    var files = new CertificateDates(NodeCertificates.dates(status.backup()), List.of());
+    var due = new CertificateReport(files, Layout.KUBEADM, clock.instant()).lineOfEtcd();
+    return due.isEmpty() || has(status, ConditionType.CERTIFICATES_VALID, ConditionStatus.FALSE)
+        ? result
+        : replace(result, ConditionType.CERTIFICATES_VALID, due.get(), before, generation);
+  }
+
+  private static boolean has(EtcdTopologyStatus status, ConditionType type, ConditionStatus truth) {
+    return Stream.ofNullable(status.conditions())
+        .flatMap(List::stream)
+        .anyMatch(c -> c.type().equals(type.text()) && c.status().equals(truth.text()));
+  }
+
+  /** The same status with another result for one condition. */
+  public EtcdTopologyStatus replace(
+      EtcdTopologyStatus status,
+      ConditionType type,
+      ConditionResult result,
       @Nullable EtcdTopologyStatus before,
       long generation) {
     // The transition time is that of the written condition, not of the one that is replaced.
     Stream<Condition> written =
         set(before, generation).toList().stream()
-            .filter(condition -> condition.type().equals(ConditionType.STALLED.text()));
+            .filter(condition -> condition.type().equals(type.text()));
     List<Condition> all =
         Stream.concat(set(status, generation).toList().stream(), written).toList();
     return status.withBackup(
-        status.backup(),
-        new ConditionSet(all, generation, clock)
-            .put(ConditionType.STALLED, ConditionStatus.TRUE, reason, message)
-            .toList());
+        status.backup(), new ConditionSet(all, generation, clock).put(type, result).toList());
   }
 
   /** Name of this replica. */
@@ -243,6 +271,7 @@ public final class StatusFactory {
         null,
         null,
         null,
+        null,
         null);
   }
 
@@ -293,6 +322,7 @@ public final class StatusFactory {
         probe,
         before == null ? null : before.history(),
         Conditions.unknown(set(before, generation), reason, disruption, stalled, paused, summary),
+        null,
         null,
         null,
         null,

@@ -1,9 +1,11 @@
 package dev.mainstay.operator.pool.report;
 
+import dev.mainstay.api.v1alpha1.AddressPoolSpec;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.SpeakerStatus;
 import dev.mainstay.api.v1alpha1.Condition;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.Profile;
 import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
@@ -58,7 +60,10 @@ public final class PoolStatusFactory {
         speakers,
         conditions.toList(),
         null,
-        Warnings.listed(speakers.stream().flatMap(PoolStatusFactory::warning)));
+        Warnings.listed(
+            Stream.concat(
+                speakers.stream().flatMap(PoolStatusFactory::warning),
+                ignored(state.pool().spec()))));
   }
 
   /** The last status, which says that a write was refused. */
@@ -90,6 +95,22 @@ public final class PoolStatusFactory {
         conditions.toList(),
         null,
         old.map(AddressPoolStatus::warnings).orElse(null));
+  }
+
+  private static Stream<Warning> ignored(AddressPoolSpec spec) {
+    boolean usualFailover =
+        spec.failover().profile() == Profile.Balanced && spec.failover().detectsPartialFailures();
+    return Stream.of(
+            spec.nodeSelector() == null ? "" : "spec.nodeSelector",
+            spec.iface() == null ? "" : "spec.interface",
+            usualFailover ? "" : "spec.failover")
+        .filter(field -> !field.isEmpty() && spec.controlPlaneEndpoint() != null)
+        .map(
+            field ->
+                Warnings.ignored(
+                    PoolReason.SETTING_IGNORED,
+                    field,
+                    "beside spec.controlPlaneEndpoint, whose settings count. Remove it"));
   }
 
   /** A node that is ready has no other problem than {@link #ipv6Lack}. */

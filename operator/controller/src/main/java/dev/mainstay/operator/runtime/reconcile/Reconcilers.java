@@ -5,6 +5,7 @@ import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDep
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.drain.io.DrainGuard;
 import dev.mainstay.operator.kube.PeriodicTask;
+import dev.mainstay.operator.kube.StaleStatusReporter;
 import dev.mainstay.operator.pool.PoolLoop;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.TokenSecret;
@@ -82,12 +83,18 @@ public final class Reconcilers implements AutoCloseable {
     start();
     pools = startPools.get();
     Duration round = endpoint.pace().of(ROUND);
+    var disabled =
+        new DisabledPools(new StaleStatusReporter(client, endpoint.events(), endpoint.clock()));
     upkeep =
         List.of(
             new PeriodicTask("definitions", Duration.ZERO, () -> CRD_CHECKS, crds::check),
             new PeriodicTask("other replicas", round, endpoint.peers()::refresh),
             new PeriodicTask(
                 "nodes", round, () -> endpoint.nodes().warnOfOversized(endpoint.events())),
+            new PeriodicTask(
+                "disabled pools",
+                round.multipliedBy(3),
+                pools.isEmpty() ? disabled::report : () -> {}),
             new PeriodicTask("drain guard", round, drains::cleanUp),
             new PeriodicTask("status token", token.pause(), token::pause, token::keep));
   }

@@ -47,7 +47,8 @@ final class DataPlaneImage {
       END
       """;
 
-  private static final String IMAGE = System.getProperty("mainstay.image", "mainstay/mainstay:dev");
+  private static final String IMAGE =
+      System.getProperty("mainstay.image", "mainstay.invalid/mainstay:dev");
   private static final Path CA_FILE = Path.of("src/test/resources/etcd-tls/ca.crt");
   private static final long TIMEOUT_SECONDS = 300;
   private static final Optional<String> MISSING = missing(IMAGE, "make images");

@@ -141,8 +141,8 @@ class NodeTextsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"6443, true, true", "6443, false, false", "6443, null, false", "7443, true, false"})
-  void redirectPortIsClosedOnRequest(int port, String field, boolean closed) {
+  @CsvSource({"6443, true, true", "6443, false, false", "6443, null, true", "7443, true, false"})
+  void redirectPortIsClosedUnlessOpened(int port, String field, boolean closed) {
     // Given
     String spec = "port: %d, loadBalancer: {closeRedirectPort: %s}".formatted(port, field);
 
@@ -153,6 +153,8 @@ class NodeTextsTest {
     // Then
     assertThat(texts.get("cp-1").contains("# mainstay close-ipv4\n")).isEqualTo(closed);
     assertThat(texts.get("cp-1")).doesNotContain("close-ipv6");
+    String haproxy = HaproxyRenderer.render(plan(spec, List.of(node("1", false))));
+    assertThat(haproxy.contains("reject if { dst -f virt@nodes }")).isEqualTo(closed);
   }
 
   private static int interval(String file) {

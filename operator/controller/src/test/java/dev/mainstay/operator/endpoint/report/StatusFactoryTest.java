@@ -419,4 +419,17 @@ class StatusFactoryTest {
     }
     golden.expectNoOtherFiles();
   }
+
+  @Test
+  void endpointIsNotReadyIfNoKubeletCouldStart() {
+    // When
+    var status =
+        new ObservedCluster(3).kubeletsUse("https://192.0.2.100:6443").holder("cp-1").status();
+
+    // Then
+    assertThat(ObservedCluster.truths(status))
+        .containsEntry("Ready", "False KubeletNeedsVirtualIP")
+        .containsEntry("Stalled", "False NotStalled");
+    assertThat(ObservedCluster.condition(status, "Ready").message()).contains("set-cluster");
+  }
 }

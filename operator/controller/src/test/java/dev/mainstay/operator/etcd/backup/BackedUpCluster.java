@@ -37,7 +37,7 @@ final class BackedUpCluster implements EventRecorder {
   final List<String> warnings = new ArrayList<>();
   String lastWarning = "";
   @Nullable BackupSettings settings = BackupSamples.SETTINGS;
-  @Nullable BackupSpec spec = new BackupSpec(15, 8, null, 7, null);
+  @Nullable BackupSpec spec = new BackupSpec(15, 8, null, 7, null, null);
   @Nullable String request;
   @Nullable GuardStatus guard;
   @Nullable EtcdTopologyStatus stored;
@@ -57,7 +57,7 @@ final class BackedUpCluster implements EventRecorder {
   BackedUpCluster withStore(String secret) {
     spec =
         new BackupSpec(
-            15, 8, new BackupSpec.Offsite(new EtcdTopologySpec.SecretRef(secret)), 7, null);
+            15, 8, new BackupSpec.Offsite(new EtcdTopologySpec.SecretRef(secret)), 7, null, null);
     return this;
   }
 

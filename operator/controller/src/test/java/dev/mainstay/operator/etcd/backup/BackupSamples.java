@@ -48,11 +48,11 @@ public final class BackupSamples {
             backup.time(),
             new TakeResult(
                 null, backup, 1, null, null, null, null, null, false, false, null, null, false,
-                null, null),
+                null, null, null),
             new SendResult(backup.name(), 300, null),
             null);
     BackupStatus status = BackupLedger.after(BackupLedger.empty(SETTINGS.hostPath()), outcome);
     return BackupLedger.current(
-        status, new BackupSpec(15, 8, null, null, null), List.of(), "bucket", null, null, time);
+        status, new BackupSpec(15, 8, null, 0, null, null), List.of(), "bucket", null, null, time);
   }
 }

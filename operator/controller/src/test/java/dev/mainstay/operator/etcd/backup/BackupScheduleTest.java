@@ -92,7 +92,7 @@ class BackupScheduleTest {
   @Test
   void podsLearnWhatToKeepAndWhichToolsAreProven() {
     // Given
-    cluster.spec = new BackupSpec(15, 8, null, 7, null);
+    cluster.spec = new BackupSpec(15, 8, null, 7, null, null);
     cluster.step();
     cluster.step();
     String first = cluster.status().last().time();
@@ -145,10 +145,10 @@ class BackupScheduleTest {
   }
 
   @Test
-  void removingTheFieldRemovesPodStatusAndConditions() {
+  void optOutRemovesPodStatusAndConditions() {
     // Given
     cluster.kubeletWorks = false;
-    cluster.minutes(1).spec = null;
+    cluster.minutes(1).spec = new BackupSpec(0, 0, null, 0, null, false);
 
     // When
     cluster.step();

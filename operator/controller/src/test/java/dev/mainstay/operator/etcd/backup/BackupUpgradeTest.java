@@ -22,8 +22,8 @@ class BackupUpgradeTest {
   private final BackedUpCluster cluster = new BackedUpCluster().withStore("bucket");
 
   @BeforeEach
-  void withoutKeepDays() {
-    cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite(), null, null);
+  void withAnOlderCrd() {
+    cluster.spec = new BackupSpec(15, 8, cluster.spec.offsite(), 0, null, null);
     cluster.schema =
         OlderSchema.without(
             "oldestTime",
@@ -32,6 +32,7 @@ class BackupUpgradeTest {
             "unusableImage",
             "problemDetails",
             "extraTime",
+            "protection",
             "clusterID");
     cluster.settings = BackupSamples.settings("etcd:chart");
     cluster.sameProcess = true;

@@ -18,7 +18,7 @@ class ChangedKeysTest {
 
   @BeforeEach
   void encryptionChangesOnTheLeaderWhichTakesNoBackups() {
-    cluster.spec = new BackupSpec(15, 8, null, null, null);
+    cluster.spec = new BackupSpec(15, 8, null, 0, null, null);
     cluster.minutes(3);
     report("cp-1", change(KeyChange.Key.ENCRYPTION, 3, 2, 5));
   }
@@ -118,6 +118,7 @@ class ChangedKeysTest {
                     null,
                     null,
                     null,
+                    null,
                     null)))
         .isEqualTo(problem);
     assertThat(
@@ -133,6 +134,7 @@ class ChangedKeysTest {
                     null,
                     null,
                     problem.details(),
+                    null,
                     null,
                     null,
                     null,

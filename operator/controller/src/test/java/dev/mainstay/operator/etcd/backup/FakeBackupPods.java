@@ -7,6 +7,7 @@ import dev.mainstay.operator.etcd.backup.io.BackupPods;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.KeyHash;
+import dev.mainstay.operator.protocol.backup.NodeCertificate;
 import dev.mainstay.operator.protocol.backup.ProvenBackup;
 import dev.mainstay.operator.protocol.backup.SendResult;
 import dev.mainstay.operator.protocol.backup.StoreVersion;
@@ -38,6 +39,7 @@ public final class FakeBackupPods implements BackupPods {
   boolean refusesPriority;
   boolean refusesData;
   @Nullable String etcdImage;
+  final Map<String, List<NodeCertificate>> certificates = new HashMap<>();
   @Nullable StoreVersion secret = new StoreVersion("2000-01-01T00:00:00Z", 0, List.of("target"));
   final Map<String, StoreVersion> newerSecrets = new HashMap<>();
   List<String> limitedNodes = List.of();
@@ -120,7 +122,8 @@ public final class FakeBackupPods implements BackupPods {
             mountsData(running) ? oldData.get(task.node()) : null,
             limitedNodes.contains(task.node()),
             keyDigests.get(task.node()),
-            newerSecrets.get(task.node()));
+            newerSecrets.get(task.node()),
+            certificates.get(task.node()));
     outboxes.put(running.getMetadata().getName(), newest);
     running.setStatus(
         new PodStatusBuilder()

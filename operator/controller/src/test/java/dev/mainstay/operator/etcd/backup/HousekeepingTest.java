@@ -119,7 +119,7 @@ class HousekeepingTest {
     assertThat(cluster.warnings).isEmpty();
 
     // When, Then
-    cluster.spec = new BackupSpec(15, 8, null, 7, 50);
+    cluster.spec = new BackupSpec(15, 8, null, 7, 50, null);
     assertThat(cluster.minutes(15).pods.backups().getLast().order().maxDiskPercent()).isEqualTo(50);
   }
 

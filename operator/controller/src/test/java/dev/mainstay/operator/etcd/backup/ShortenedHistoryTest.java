@@ -14,7 +14,7 @@ class ShortenedHistoryTest {
 
   @BeforeEach
   void withTheFieldsOfEveryReleasedCrd() {
-    cluster.spec = new BackupSpec(15, 8, null, null, null);
+    cluster.spec = new BackupSpec(15, 8, null, 0, null, null);
     cluster.pods.shortenedNodes = List.of("cp-2");
   }
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.etcd.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.BackupSpec;
 import dev.mainstay.operator.testing.Seeded;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,14 +75,14 @@ class SlowUploadTest {
   }
 
   @Test
-  void removingTheFieldRemovesBothPods() {
+  void optOutRemovesBothPods() {
     // Given
     cluster.request = "second";
     cluster.step();
     assertThat(cluster.pods.second).isNotNull();
 
     // When
-    cluster.spec = null;
+    cluster.spec = new BackupSpec(0, 0, null, 0, null, false);
     cluster.step();
 
     // Then

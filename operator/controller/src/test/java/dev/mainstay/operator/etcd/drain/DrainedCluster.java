@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
 import dev.mainstay.operator.etcd.SimulatedProber;
+import dev.mainstay.operator.etcd.backup.BackupHealth;
 import dev.mainstay.operator.etcd.client.EtcdCallException;
 import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.drain.io.DrainClient;
@@ -53,6 +54,7 @@ final class DrainedCluster implements DrainClient, NodeTraffic, EventRecorder {
   Progress traffic = Progress.LEFT;
   Status moveResult = Status.OK;
   Optional<String> served = Optional.of("main");
+  @Nullable Boolean guard = true;
   boolean paused;
   boolean nodesUnreadable;
   boolean diesAfterWrite;
@@ -111,7 +113,7 @@ final class DrainedCluster implements DrainClient, NodeTraffic, EventRecorder {
             null,
             paused,
             null,
-            new EtcdTopologySpec.Disruption(true)));
+            new EtcdTopologySpec.Disruption(guard)));
     return topology;
   }
 
@@ -120,7 +122,8 @@ final class DrainedCluster implements DrainClient, NodeTraffic, EventRecorder {
       return this; // without a quorum no API server works
     }
     var step = operator.plan(topology(), prober.latest());
-    stored = StatusFactory.withGuard(stored == null ? prober.status() : stored, step.status());
+    var next = StatusFactory.withGuard(stored == null ? prober.status() : stored, step.status());
+    stored = prober.factory.withProtection(next, BackupHealth.off(""), stored, 1);
     prober.factory.disruptions().recorded(step.status());
     if (diesAfterWrite) {
       diesAfterWrite = false;

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param historyLimited whether the node lacks backups because of its limit on a shared disk
  * @param keysDigest changes with the node's key files; null if the pod could not tell
  * @param newerStore a later version of the off-site Secret than the order's, if the node knows one
+ * @param certificates the certificate and the CA that expire first; null if they were not read
  */
 public record TakeResult(
     @Nullable BackupFailure failure,
@@ -38,4 +39,5 @@ public record TakeResult(
     @Nullable String oldData,
     boolean historyLimited,
     @Nullable String keysDigest,
-    @Nullable StoreVersion newerStore) {}
+    @Nullable StoreVersion newerStore,
+    @Nullable List<NodeCertificate> certificates) {}

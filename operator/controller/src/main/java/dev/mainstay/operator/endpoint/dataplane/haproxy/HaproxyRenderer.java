@@ -167,6 +167,10 @@ public final class HaproxyRenderer {
           file.line(word("clitcpka-idle 24s"));
           file.line(word("clitcpka-intvl 2s"));
           file.line(word("clitcpka-cnt 8"));
+          ServerScript.awaitInTcp(file);
+          if (balancing.closesRedirectPort() && ClientPort.of(plan).redirectedPort().isPresent()) {
+            ServerScript.rejectAtNodeAddresses(file);
+          }
           useApiServers();
         },
         word("frontend api"));
@@ -175,6 +179,7 @@ public final class HaproxyRenderer {
         () -> {
           file.line(word("bind"), OWN_SOCKET);
           file.line(word("maxconn 10"));
+          ServerScript.awaitInTcp(file);
           useApiServers();
         },
         word("frontend own"));
@@ -195,7 +200,6 @@ public final class HaproxyRenderer {
 
   /** If no API server is ready, clients get the errors of the API servers themselves. */
   private void useApiServers() {
-    ServerScript.awaitInTcp(file);
     file.line(word("use_backend last-resort if { nbsrv(apiservers) eq 0 }"));
     file.line(word("default_backend apiservers"));
   }

@@ -50,7 +50,15 @@ public final class ServerScript {
     file.line(word("tcp-request content lua.await_servers if { nbsrv(last-resort) eq 0 }"));
   }
 
-  /** The same for an HTTP frontend. */
+  /**
+   * Closes the port also while a node lacks the agent's rules. A redirected connection is for a
+   * virtual IP. A list of those would reject clients whenever it is older than the redirect.
+   */
+  static void rejectAtNodeAddresses(ConfigWriter file) {
+    file.line(word("tcp-request content reject if { dst -f virt@nodes } !{ src_is_local }"));
+  }
+
+  /** Like {@link #awaitInTcp}, for an HTTP frontend. */
   static void awaitInHttp(ConfigWriter file) {
     file.line(word("http-request lua.await_servers if { nbsrv(last-resort) eq 0 }"));
   }

@@ -6,7 +6,9 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.operator.etcd.backup.BackupConditions;
+import dev.mainstay.operator.etcd.backup.BackupHealth;
 import dev.mainstay.operator.etcd.backup.BackupLedger;
 import dev.mainstay.operator.etcd.backup.BackupPlanner;
 import dev.mainstay.operator.etcd.backup.BackupPod;
@@ -54,16 +56,24 @@ public record BackupController(
    */
   public FeaturePlan<BackupReport> plan(
       EtcdTopology topology, @Nullable GuardStatus guard, Optional<EtcdObservation> seen) {
-    BackupSpec spec = topology.getSpec().backup();
+    BackupSpec asked = topology.getSpec().backup();
+    BackupSpec spec = asked == null ? BackupSpec.DEFAULT : asked;
     BackupStatus before = topology.getStatus() == null ? null : topology.getStatus().backup();
     Runnable stop = () -> Optional.ofNullable(before).ifPresent(_ -> deletePods(topology));
-    if (spec == null) {
-      return FeaturePlan.of(null, null, stop);
+    if (Boolean.FALSE.equals(spec.enabled())) {
+      var off = BackupHealth.off("spec.backup.enabled is false.");
+      return FeaturePlan.of(new BackupReport(null, null, off), null, stop);
     }
     Optional<BackupConditions> refusal =
         BackupConditions.refusal(topology.getSpec(), settings, layout.get());
     if (settings == null || refusal.isPresent()) {
-      return FeaturePlan.of(new BackupReport(null, refusal.orElseThrow()), null, stop);
+      String why = refusal.orElseThrow().current().message();
+      return FeaturePlan.of(
+          asked == null
+              ? new BackupReport(null, null, BackupHealth.off(why))
+              : new BackupReport(null, refusal.get(), BackupHealth.refused(why)),
+          null,
+          stop);
     }
     String name = topology.getMetadata().getName();
     String folder = settings.folder(name, topology.getSpec());
@@ -80,8 +90,13 @@ public record BackupController(
     round.run();
     BackupPlanner plan = round.planner();
     BackupConditions conditions = BackupConditions.of(plan);
+    ProtectionStatus known =
+        topology.getStatus() == null ? null : topology.getStatus().protection();
     return FeaturePlan.of(
-        new BackupReport(plan.status().withExtraTime(plan.extra().lastTime()), conditions),
+        new BackupReport(
+            plan.status().withExtraTime(plan.extra().lastTime()),
+            conditions,
+            BackupHealth.of(plan, conditions.current(), known)),
         round.busy() || (plan.requested() && plan.obstacle().isEmpty()) ? FeaturePlan.SOON : null,
         () -> {
           round.ended().forEach(pods::delete);

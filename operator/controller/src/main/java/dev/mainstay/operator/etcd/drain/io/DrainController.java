@@ -1,8 +1,10 @@
 package dev.mainstay.operator.etcd.drain.io;
 
 import dev.mainstay.api.v1alpha1.EtcdTopology;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Permit;
+import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.operator.etcd.drain.DrainFacts;
 import dev.mainstay.operator.etcd.drain.DrainPlan;
 import dev.mainstay.operator.etcd.drain.DrainPlan.Release;
@@ -83,7 +85,8 @@ public final class DrainController implements DrainGuard {
 
   @Override
   public FeaturePlan<GuardStatus> plan(EtcdTopology topology, Optional<EtcdObservation> seen) {
-    if (!topology.getSpec().guardsDrains()) {
+    boolean asked = topology.getSpec().guardsDrains();
+    if (!asked && !(topology.getSpec().guardsByDefault() && hadThreeVoters(topology))) {
       return FeaturePlan.only(null);
     }
     String name = topology.getMetadata().getName();
@@ -93,11 +96,10 @@ public final class DrainController implements DrainGuard {
       return FeaturePlan.of(before, FeaturePlan.SOON, () -> {});
     }
     if (!active.get().equals(name)) {
+      String message =
+          "EtcdTopology %s is older. Set spec.disruption.guard only there.".formatted(active.get());
       return FeaturePlan.only(
-          DrainReport.inactive(
-              DrainReason.ANOTHER_GUARD_ACTIVE,
-              "EtcdTopology %s is older. Set spec.disruption.guard only there."
-                  .formatted(active.get())));
+          asked ? DrainReport.inactive(DrainReason.ANOTHER_GUARD_ACTIVE, message) : null);
     }
     try {
       DrainPlan plan = decide(before, topology.getSpec().paused(), seen, etcd.disruptions(name));
@@ -116,6 +118,13 @@ public final class DrainController implements DrainGuard {
           again(before),
           this::forgetTimers);
     }
+  }
+
+  private static boolean hadThreeVoters(EtcdTopology topology) {
+    return Optional.ofNullable(topology.getStatus())
+        .map(EtcdTopologyStatus::protection)
+        .filter(ProtectionStatus::hadThreeVoters)
+        .isPresent();
   }
 
   private synchronized DrainPlan decide(

@@ -111,6 +111,8 @@ final class CuringReplicas {
         repairs,
         NODES.stream().collect(Collectors.toMap(node -> node, node -> node)),
         onlyMoves,
+        null,
+        false,
         null);
   }
 

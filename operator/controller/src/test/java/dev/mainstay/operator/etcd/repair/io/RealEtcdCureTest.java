@@ -63,6 +63,8 @@ class RealEtcdCureTest {
                   RepairStatus.EMPTY,
                   Map.of(),
                   false,
+                  null,
+                  false,
                   null)));
 
       // Then
