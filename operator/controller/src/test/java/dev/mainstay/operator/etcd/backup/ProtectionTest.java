@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.BackupSpec;
 import dev.mainstay.api.v1alpha1.GuardStatus;
+import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.protocol.backup.BackupFailure;
 import dev.mainstay.operator.protocol.backup.NodeCertificate;
 import dev.mainstay.operator.status.Layout;
@@ -177,5 +178,14 @@ class ProtectionTest {
 
   private String state() {
     return cluster.stored.protection().backups() + " " + cluster.condition("Ready");
+  }
+
+  @Test
+  void voterThatIsAwayForLongAndReturnsIsNoFailure() {
+    cluster.minutes(2).prober.sim.set(2, Fate.DOWN);
+    cluster.minutes(45).prober.sim.set(2, Fate.UP);
+    cluster.minutes(7);
+    assertThat(cluster.warnings).doesNotContain("BackupsFailing");
+    assertThat(state()).startsWith("Working True");
   }
 }

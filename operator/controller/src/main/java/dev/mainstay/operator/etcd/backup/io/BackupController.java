@@ -6,7 +6,6 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.GuardStatus;
-import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.operator.etcd.backup.BackupConditions;
 import dev.mainstay.operator.etcd.backup.BackupHealth;
 import dev.mainstay.operator.etcd.backup.BackupLedger;
@@ -90,13 +89,11 @@ public record BackupController(
     round.run();
     BackupPlanner plan = round.planner();
     BackupConditions conditions = BackupConditions.of(plan);
-    ProtectionStatus known =
-        topology.getStatus() == null ? null : topology.getStatus().protection();
     return FeaturePlan.of(
         new BackupReport(
             plan.status().withExtraTime(plan.extra().lastTime()),
             conditions,
-            BackupHealth.of(plan, conditions.current(), known)),
+            BackupHealth.of(plan, conditions.current(), topology.getStatus())),
         round.busy() || (plan.requested() && plan.obstacle().isEmpty()) ? FeaturePlan.SOON : null,
         () -> {
           round.ended().forEach(pods::delete);
