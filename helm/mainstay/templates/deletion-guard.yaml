@@ -1,5 +1,5 @@
 {{- $on := (.Values.deletionGuard).enabled }}
-{{- $namespace := .Release.Namespace }}
+{{- $namespace := .Release.Namespace | default "default" }}
 {{- /* Helm refuses to install over an object that another release has left, so each has its own name. */}}
 {{- $name := printf "mainstay-deletion-guard.%s.%s" $namespace .Release.Name }}
 {{- $metadata := dict "root" . "labels" (dict "mainstay.dev/component" "deletion-guard") }}

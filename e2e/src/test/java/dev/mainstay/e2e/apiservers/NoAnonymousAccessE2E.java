@@ -45,7 +45,8 @@ class NoAnonymousAccessE2E {
     SharedCluster.remove();
     cluster = Mainstay.threeNodes(CLUSTER).start();
     AnonymousAccess.allow(cluster, cluster.nodes(), false);
-    mainstay = Mainstay.install(cluster);
+    // A test deletes the account of the health checks.
+    mainstay = Mainstay.install(cluster, "deletionGuard.enabled=false");
   }
 
   @AfterAll

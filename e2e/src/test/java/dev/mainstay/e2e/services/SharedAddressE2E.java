@@ -42,6 +42,7 @@ class SharedAddressE2E {
   @BeforeAll
   static void createPoolAndService() {
     mainstay = SharedCluster.settled();
+    mainstay.set("serviceGuard.enabled=false"); // it would hide what the pool refuses
     KubeadmCluster cluster = mainstay.cluster();
     var _ = Pools.enable(mainstay).applyFromGuide("A pool with the API's address");
     cluster.kubectl("create", "namespace", NAMESPACE).orThrow("create namespace");

@@ -3,6 +3,7 @@ package dev.mainstay.e2e.support;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
@@ -31,6 +32,7 @@ public final class SharedCluster {
     Mainstay running = mainstay;
     if (running == null) {
       running = Mainstay.start(Mainstay.threeNodes(NAME).readyForIpv6());
+      new BackupGuide(running).awaitIdle(); // the first backups would take a scenario's CPU
       mainstay = running;
     }
     try {
