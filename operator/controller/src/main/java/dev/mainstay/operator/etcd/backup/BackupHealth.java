@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.MemberStatus.Health;
 import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionStatus;
@@ -61,9 +62,13 @@ public record BackupHealth(
         before != null
             && plan.status().failure() == null
             && plan.status().offsiteFailure() == null
-            && Stream.ofNullable(before.history())
+            && Stream.ofNullable(before.members())
                 .flatMap(List::stream)
-                .anyMatch(change -> !Times.passed(change.time(), AFTER_A_RETURN, plan.now()));
+                .anyMatch(
+                    member ->
+                        member.health() != Health.Participating
+                            || !Times.passed(
+                                member.lastTransitionTime(), AFTER_A_RETURN, plan.now()));
     return Collections.max(
             List.of(
                 plan.intervalInForce(),
