@@ -9,7 +9,6 @@ import java.util.Map;
 /** Checks files that other products read. */
 public final class Checks {
   private static final String IMAGE = "mainstay/lab-checks:dev";
-  private static final String BROWSER = "mainstay/lab-browser:dev";
 
   /** One container for each image, because its start takes longer than a check. */
   private static final Map<String, String> CONTAINERS = new HashMap<>();
@@ -39,28 +38,6 @@ public final class Checks {
   /** Runs shellcheck on a script. Its exit code is 0 if nothing is wrong. */
   public static ExecResult shellcheck(String script) {
     return run(IMAGE, Map.of("/script.sh", script), "shellcheck", "/script.sh");
-  }
-
-  /**
-   * Opens a page in Chromium, and returns it as it is after its scripts have run.
-   *
-   * @param dark whether the user prefers dark pages
-   */
-  public static String browser(String page, boolean dark) {
-    return run(
-            BROWSER,
-            Map.of("/page.html", page),
-            "chromium",
-            "--headless",
-            "--no-sandbox", // it runs as root
-            "--disable-gpu",
-            "--disable-dev-shm-usage",
-            "--disable-background-networking",
-            "--blink-settings=preferredColorScheme=" + (dark ? 0 : 1),
-            "--virtual-time-budget=2000",
-            "--dump-dom",
-            "file:///page.html")
-        .orThrow("chromium");
   }
 
   private static synchronized ExecResult run(

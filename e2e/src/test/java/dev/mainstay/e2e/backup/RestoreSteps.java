@@ -112,7 +112,7 @@ public final class RestoreSteps {
                 .cluster()
                 .exec(node, "curl", "-sfH", "Accept: text/html", "127.0.0.1:9430")
                 .orThrow("the page for browsers"))
-        .contains("Newest backup: " + backup.time());
+        .contains("Newest: " + backup.time());
     assertThat(mainstay.replicas().page(node, "/metrics"))
         .contains("mainstay_etcd_backup_interval_seconds{topology=\"main\"} 900.0");
   }

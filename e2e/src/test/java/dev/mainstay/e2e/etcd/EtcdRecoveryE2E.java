@@ -99,7 +99,8 @@ class EtcdRecoveryE2E {
     cluster.others(survivor).forEach(cluster.faults()::killNode);
     JsonNode plan = plan();
     assertThat(plan.path("member").asText()).isEqualTo(survivor.name());
-    assertThat(mainstay.replicas().page(survivor, "/")).contains(plan.at("/steps/5").asText());
+    assertThat(mainstay.replicas().page(survivor, "/"))
+        .containsSubsequence("start etcd again", "restore-cluster.sh", "recover rebuild --yes");
     restart("etcd");
     restart("operator");
     mainstay
@@ -112,10 +113,7 @@ class EtcdRecoveryE2E {
         };
 
     // When
-    for (String action :
-        List.of("make sure that it has the restore script", "create a single-member cluster")) {
-      follow(steps, survivor, "as root, " + action);
-    }
+    follow(steps, survivor, "as root, create a single-member cluster");
 
     // Then
     awaitWrite("after-plan");
@@ -149,12 +147,17 @@ class EtcdRecoveryE2E {
   }
 
   private void follow(Supplier<List<String>> steps, LabNode node, String words) {
+    String definitions = commands(steps, "make sure that it has the restore script");
+    paste(node, definitions + "\n" + commands(steps, words)).orThrow(words + " on " + node.name());
+  }
+
+  private static String commands(Supplier<List<String>> steps, String words) {
     String step =
         steps.get().stream()
             .filter(s -> s.lines().findFirst().orElse("").contains(words))
             .findFirst()
             .orElseThrow(() -> new AssertionError("no step says: " + words));
-    paste(node, step.substring(step.indexOf('\n'))).orThrow(words + " on " + node.name());
+    return step.substring(step.indexOf('\n'));
   }
 
   /** A paragraph of the file in the form of the plan: one line of text, and then the commands. */

@@ -149,7 +149,7 @@ class FullDatabaseE2E {
     assertThat(page.at(STEPS)).as(node.name()).isEqualTo(steps);
     assertThat(page.at("/etcd/status/disruption/nodes").toString()).as(node.name()).isEqualTo("[]");
     assertThat(database.run(node, "sh", "curl -sf -H 'Accept: text/html' 127.0.0.1:9430"))
-        .contains("<ol class=\"steps\">", "alarm disarm</pre>");
+        .contains("<ol start=\"1\">", "alarm disarm</pre>");
   }
 
   /** Meanwhile every Lease in the cluster ends, as in a real outage. */

@@ -13,7 +13,7 @@ record SmallDatabase(KubeadmCluster cluster) {
   static final Duration LOOK = Duration.ofSeconds(1);
 
   /** A step of the text page: the word after "On", and the command in the next line. */
-  static final Pattern STEP = Pattern.compile("(?m)^ ?\\d+\\. On ([^ ,]+).*\\n {4}(.+)$");
+  static final Pattern STEP = Pattern.compile("(?m)^ ?\\d+\\. On ([^ ,]+).*\\n(?! ?\\d+\\. )(.+)$");
 
   /**
    * Replaces the manifest in one step. If it were missing for a moment, the kubelet would wait

@@ -208,7 +208,10 @@ class CertificatesE2E {
     Parallel.each(cluster.nodes(), node -> run(RESTART, node));
     awaitPages(
         "why the API is down",
-        namesCause.and(page -> page.contains("The API server does NOT answer")));
+        namesCause.and(
+            page ->
+                page.startsWith("OUTAGE: Certificates have expired.")
+                    && page.contains("does NOT answer")));
 
     // When
     Instant began = Instant.now();
@@ -227,7 +230,8 @@ class CertificatesE2E {
     awaitPages(
         "that all is well",
         page ->
-            page.contains("The API server answers")
+            !page.contains("cannot reach the API")
+                && !page.startsWith("OUTAGE")
                 && page.contains("etcd main: Healthy")
                 && !page.contains("EXPIRE"));
     var _ =

@@ -129,7 +129,7 @@ class ExternalEtcdE2E {
         StreamSupport.stream(plan.path("steps").spliterator(), false)
             .map(JsonNode::asText)
             .toList();
-    assertThat(steps.get(1)).contains("without data loss").contains(dead.name());
+    assertThat(steps.getFirst()).contains("without data loss").contains(dead.name());
     assertThat(steps).filteredOn(s -> s.contains(" member add ")).hasSize(2);
     String step =
         steps.stream().filter(s -> s.contains(" snapshot restore ")).findFirst().orElseThrow();

@@ -15,13 +15,15 @@ import dev.mainstay.operator.runtime.pages.HttpPages;
 import dev.mainstay.operator.runtime.pages.Readiness;
 import dev.mainstay.operator.runtime.pages.ReplicaMetrics;
 import dev.mainstay.operator.runtime.pages.ReplicaReports;
-import dev.mainstay.operator.runtime.pages.ResourceWarning;
 import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.web.HtmlPage;
+import dev.mainstay.operator.web.ResourceWarning;
+import dev.mainstay.operator.web.StatusView;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says which pages a replica serves. {@code session} gives null while no API server answers. */
@@ -37,6 +39,7 @@ record ReplicaPages(
     var reports =
         new ReplicaReports(
             settings.node(),
+            probes.clock.instant(),
             probes.clock,
             probes.observer,
             probes.targets,
@@ -85,15 +88,21 @@ record ReplicaPages(
             "/status",
             reports::status,
             () -> reports.page().text(),
-            () -> HtmlPage.of(reports.page().view()));
+            () -> HtmlPage.of(StatusView.of(reports.page())));
   }
 
   private List<ResourceWarning> warnings() {
     Session open = session.get();
     return open == null
         ? List.of()
-        : ResourceWarning.all(
-            open.informers().endpoints(), open.informers().topologies(), probes.knownPools.all());
+        : Stream.of(
+                ResourceWarning.notReady(open.informers().endpoints()),
+                ResourceWarning.all(
+                    open.informers().endpoints(),
+                    open.informers().topologies(),
+                    probes.knownPools.all()))
+            .flatMap(List::stream)
+            .toList();
   }
 
   private boolean leading() {

@@ -42,4 +42,22 @@ public final class Timestamps {
   public static boolean within(String text, Duration span, Instant now) {
     return age(text, now).filter(age -> age.compareTo(span) < 0).isPresent();
   }
+
+  /** A length of time for people, with at most two units. */
+  public static String span(Duration time) {
+    if (time.toSeconds() < 2) {
+      return time.toMillis() + " ms";
+    }
+    if (time.toMinutes() < 1) {
+      return time.toSeconds() < 10
+          ? time.toSeconds() + "." + time.toMillisPart() / 100 + " s"
+          : time.toSeconds() + " s";
+    }
+    if (time.toHours() < 1) {
+      return time.toMinutes() + " min " + time.toSecondsPart() + " s";
+    }
+    return time.toDays() < 2
+        ? time.toHours() + " h " + time.toMinutesPart() + " min"
+        : time.toDays() + " days";
+  }
 }

@@ -9,7 +9,7 @@ import dev.mainstay.operator.endpoint.report.Standby;
 import dev.mainstay.operator.etcd.backup.BackupLine;
 import dev.mainstay.operator.etcd.drain.GuardLines;
 import dev.mainstay.operator.etcd.quorum.RestoreRecord;
-import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
+import dev.mainstay.operator.etcd.report.EtcdFigures;
 import dev.mainstay.operator.etcd.report.EtcdReport;
 import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -30,17 +30,17 @@ import org.jspecify.annotations.Nullable;
  * What the browser shows, in the order of the page. Pure.
  *
  * @param seenFrom sentence with the node of this replica and the time
- * @param warning of certificates that expire, components that are down, and the resources; empty if
- *     there is none
+ * @param warnings of the resources
  * @param nodes every control-plane node that is known, by name
  * @param mayGoDown which nodes may be taken down now, and why not the others
  * @param services the addresses of the pools that are in use
  * @param moves newest first
- * @param text the whole page for terminals, which has all details
+ * @param text the details for terminals
  */
 public record StatusView(
+    Headline headline,
     String seenFrom,
-    String warning,
+    List<String> warnings,
     List<Address> addresses,
     List<Node> nodes,
     String mayGoDown,
@@ -49,11 +49,12 @@ public record StatusView(
     List<TimelineEntry> moves,
     String text) {
 
-  /** How a value is marked, besides its text. */
+  /** How a value is marked, besides its text. The worst comes last. */
   public enum Mark {
     GOOD,
-    BAD,
-    UNKNOWN;
+    WARNING,
+    UNKNOWN,
+    BAD;
 
     /** Class in the style sheet. */
     public String style() {
@@ -87,13 +88,14 @@ public record StatusView(
       Fact loadBalancers,
       Fact apiServer,
       Fact etcd,
-      Fact mayGoDown) {}
+      Fact mayGoDown,
+      boolean cordoned) {}
 
   /**
    * One etcd.
    *
    * @param tolerance how many more members may fail
-   * @param spacePlan the way out of a full database; null while none is needed
+   * @param backups their state and age
    * @param backup the newest backup; null without backups
    * @param restore the restore from which etcd has its data; null if there was none
    * @param drains what the drain guard does; empty without it
@@ -103,20 +105,15 @@ public record StatusView(
       Fact state,
       String summary,
       Fact tolerance,
-      @Nullable SpacePlan spacePlan,
+      Fact backups,
       @Nullable String backup,
       @Nullable String restore,
       List<String> drains) {}
 
-  /** {@code text}: the page for terminals. */
-  public static StatusView of(
-      String seenFrom,
-      String warning,
-      List<EndpointReport> endpoints,
-      List<EtcdReport> topologies,
-      PoolPage pools,
-      Instant now,
-      String text) {
+  public static StatusView of(ReplicaPage page) {
+    List<EndpointReport> endpoints = page.endpoints();
+    List<EtcdReport> topologies = page.etcd();
+    Instant now = page.now();
     TreeSet<String> names = new TreeSet<>();
     endpoints.forEach(e -> e.nodes().forEach(node -> names.add(node.name())));
     topologies.stream()
@@ -124,16 +121,18 @@ public record StatusView(
         .map(MemberStatus::node)
         .filter(Objects::nonNull)
         .forEach(names::add);
+    List<Node> nodes = names.stream().map(name -> node(name, endpoints, topologies)).toList();
     return new StatusView(
-        seenFrom,
-        warning,
+        Headline.of(Findings.of(page, nodes)),
+        page.seenFrom(),
+        page.warnings().stream().map(ResourceWarning::text).toList(),
         endpoints.stream().flatMap(e -> addresses(e, now)).toList(),
-        names.stream().map(name -> node(name, endpoints, topologies)).toList(),
+        nodes,
         mayGoDown(topologies),
-        topologies.stream().map(StatusView::etcd).toList(),
-        pools.rows(),
+        topologies.stream().map(report -> etcd(report, now)).toList(),
+        page.pools().rows(),
         TimelineEntry.all(endpoints),
-        text);
+        page.details());
   }
 
   private static Stream<Address> addresses(EndpointReport endpoint, Instant now) {
@@ -166,6 +165,7 @@ public record StatusView(
         entries.stream().flatMap(node -> node.held().stream()).map(IpAddress::toString).toList();
     long working = reports.stream().mapToLong(NodeReport::healthyLoadBalancers).sum();
     long balancers = reports.stream().mapToLong(report -> report.loadBalancers().size()).sum();
+    boolean cordoned = topologies.stream().anyMatch(report -> report.cordoned().contains(name));
     return new Node(
         name,
         holds,
@@ -177,7 +177,24 @@ public record StatusView(
             : new Fact(working + " of " + balancers + " healthy", Mark.of(working == balancers)),
         apiServer(name, endpoints),
         member(name, topologies),
-        mayGoDown(name, topologies));
+        (cordoned && !holds.isEmpty() && !routed(name, endpoints)) || draining(name, topologies)
+            ? new Fact("not yet: draining", Mark.WARNING)
+            : mayGoDown(name, topologies),
+        cordoned);
+  }
+
+  /** With BGP, a node keeps the address after its drain. */
+  private static boolean routed(String node, List<EndpointReport> endpoints) {
+    return endpoints.stream()
+        .filter(e -> e.nodes().stream().anyMatch(one -> one.name().equals(node)))
+        .allMatch(e -> e.addresses().stream().allMatch(EndpointReport.Address::routed));
+  }
+
+  private static boolean draining(String node, List<EtcdReport> topologies) {
+    return topologies.stream()
+        .flatMap(report -> Stream.ofNullable(report.status().drainGuard()))
+        .flatMap(guard -> guard.waiting().stream())
+        .anyMatch(drain -> drain.node().equals(node));
   }
 
   private static Fact role(List<NodeReport> reports, boolean holds) {
@@ -252,29 +269,38 @@ public record StatusView(
   }
 
   private static Fact member(MemberStatus member) {
-    boolean healthy =
-        member.health() == MemberStatus.Health.Participating
-            || member.health() == MemberStatus.Health.Replicating;
-    return !healthy
+    return !works(member)
         ? new Fact(member.health().name(), Mark.BAD)
         : new Fact(member.role().name().toLowerCase(Locale.ROOT), Mark.GOOD);
   }
 
-  private static Etcd etcd(EtcdReport report) {
+  static boolean works(MemberStatus member) {
+    return member.health() == MemberStatus.Health.Participating
+        || member.health() == MemberStatus.Health.Replicating;
+  }
+
+  private static Etcd etcd(EtcdReport report, Instant now) {
     EtcdTopologyStatus status = report.status();
-    State state = Objects.requireNonNullElse(status.state(), State.Unknown);
-    Integer tolerance = status.quorum() == null ? null : status.quorum().faultToleranceNow();
+    var figures = new EtcdFigures(status);
+    Mark mark =
+        switch (figures.changing() ? State.Unknown : figures.state()) {
+          case Healthy -> Mark.GOOD;
+          case Degraded, AtRisk -> Mark.WARNING;
+          case Unknown -> Mark.UNKNOWN;
+          case ReadOnly, QuorumLost, SplitBrain -> Mark.BAD;
+        };
     return new Etcd(
         report.topology().isEmpty() ? "etcd" : report.topology(),
-        new Fact(
-            state.name(), state == State.Unknown ? Mark.UNKNOWN : Mark.of(state == State.Healthy)),
+        new Fact(figures.stateText(), mark),
         Objects.requireNonNullElse(status.summary(), "")
             + (report.stale() ? " This observation is stale." : "")
             + performanceProblem(status),
-        tolerance == null
-            ? Fact.UNKNOWN
-            : new Fact(Integer.toString(tolerance), Mark.of(tolerance > 0)),
-        report.spacePlan(),
+        new Fact(
+            figures.toleranceText(),
+            figures.tolerance().isEmpty()
+                ? (mark == Mark.BAD ? mark : Mark.UNKNOWN)
+                : Mark.of(figures.tolerance().getAsInt() > 0)),
+        BackupFact.of(status, now),
         status.backup() == null ? null : BackupLine.of(status.backup()),
         status.restore() == null ? null : RestoreRecord.describe(status.restore()),
         GuardLines.of(status.drainGuard()));

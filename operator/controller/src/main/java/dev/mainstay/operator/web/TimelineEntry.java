@@ -30,9 +30,9 @@ public record TimelineEntry(Move move, int share) {
   }
 
   public String outage() {
-    return move.outageMillis() == null
-        ? "outage not measured"
-        : move.outageMillis() + " ms without an answer to new connections";
+    return move.outage()
+        .map(time -> time + " without an answer to new connections")
+        .orElse("outage not measured");
   }
 
   private static long millis(Move move) {

@@ -35,6 +35,7 @@ import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.web.HtmlPage;
+import dev.mainstay.operator.web.PageSamples;
 import dev.mainstay.operator.web.StatusView;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -172,14 +173,16 @@ class EtcdTopologyReconcilerTest {
     assertThat(status.restore().awaitedNodes()).containsExactly("cp-2", "cp-3");
     assertThat(status.history().getLast().reason()).isEqualTo(sentence);
     assertThat(status.summary()).contains("let cp-2, cp-3 rejoin", "restore rejoin cp-1");
-    var reports = List.of(new EtcdReport("main", "cp-1", null, null, false, status, null));
+    var reports =
+        List.of(new EtcdReport("main", "cp-1", null, null, false, status, null, List.of()));
     assertThat(EtcdPage.of(reports))
         .contains("RESTORE   " + sentence)
         .doesNotContain("use three", "Join it again");
     assertThat(
             HtmlPage.of(
                 StatusView.of(
-                    "", "", List.of(), reports, new PoolPage(List.of()), SimulatedEtcd.START, "")))
+                    PageSamples.of(
+                        List.of(), reports, new PoolPage(List.of()), SimulatedEtcd.START))))
         .contains("<p>Last restore: " + sentence);
   }
 

@@ -2,6 +2,7 @@ package dev.mainstay.operator.web;
 
 import static dev.mainstay.operator.testing.Addresses.VIP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
@@ -41,11 +42,11 @@ class HtmlPageTest {
   private static final String ETCD =
       """
       {"state": "AtRisk", "summary": "2 of 3 members take part.",
-       "quorum": {"votingMembers": 3, "required": 2, "faultToleranceNow": 0},
+       "quorum": {"votingMembers": 3, "required": 2, "participating": 2, "faultToleranceNow": 0},
        "members": [
-         {"id": "1", "node": "cp-1", "role": "Follower", "health": "Unreachable"},
-         {"id": "2", "node": "cp-2", "role": "Leader", "health": "Participating"},
-         {"id": "3", "node": "THIRD", "role": "Follower", "health": "Participating"}],
+         {"id": "1", "node": "cp-1", "role": "Follower", "health": "Unreachable", "ifLost": "QuorumKept", "lastTransitionTime": ""},
+         {"id": "2", "node": "cp-2", "role": "Leader", "health": "Participating", "ifLost": "QuorumLost", "lastTransitionTime": ""},
+         {"id": "3", "node": "THIRD", "role": "Follower", "health": "Participating", "ifLost": "QuorumLost", "lastTransitionTime": ""}],
        "disruption": {"allowed": false, "nodes": ["cp-1"], "reason": "ToleranceExhausted",
                       "message": "Only cp-1 may be taken down now. The quorum needs cp-2, cp-3."}}
       """;
@@ -56,7 +57,9 @@ class HtmlPageTest {
     Golden golden = Golden.of("page", "browser");
 
     // Then
-    golden.expect("holder-died.html", HtmlPage.of(view("cp-3")));
+    golden.expect(
+        "holder-died.html",
+        HtmlPage.of(view("cp-3")).replace(HtmlPage.STYLE, "").replace(HtmlPage.SCRIPT, ""));
     golden.expectNoOtherFiles();
   }
 
@@ -66,11 +69,19 @@ class HtmlPageTest {
     var plan =
         new SpacePlan("It is full.", List.of(new Step("Read.", null), new Step("Run.", "a && b")));
     var report =
-        new EtcdReport("main", "cp-3", null, null, false, etcd("main", ETCD).status(), plan);
+        new EtcdReport(
+            "main",
+            "cp-3",
+            null,
+            null,
+            false,
+            etcd("main", ETCD.replace("AtRisk", "ReadOnly")).status(),
+            plan,
+            List.of());
 
     // When
     String html =
-        HtmlPage.of(StatusView.of("", "", List.of(), List.of(report), PoolPage.EMPTY, NOW, ""));
+        HtmlPage.of(StatusView.of(PageSamples.of(List.of(), List.of(report), PoolPage.EMPTY, NOW)));
 
     // Then
     assertThat(html)
@@ -84,10 +95,12 @@ class HtmlPageTest {
         new EtcdTopologyStatus.Disruption(false, List.of(), "", "", null, null)
             .withGuard(GuardSamples.WAITING);
     EtcdTopologyStatus status = etcd("main", "{}").status().withDisruption(disruption);
-    var reports = List.of(new EtcdReport("main", "cp-3", null, null, false, status, null));
+    var reports =
+        List.of(new EtcdReport("main", "cp-3", null, null, false, status, null, List.of()));
 
     // When
-    String html = HtmlPage.of(StatusView.of("", "", List.of(), reports, PoolPage.EMPTY, NOW, ""));
+    String html =
+        HtmlPage.of(StatusView.of(PageSamples.of(List.of(), reports, PoolPage.EMPTY, NOW)));
 
     // Then
     for (String page : List.of(html, EtcdPage.of(reports))) {
@@ -134,7 +147,7 @@ class HtmlPageTest {
     var topologies = List.of(etcd("events", events), etcd("main", ETCD));
 
     // When
-    StatusView view = StatusView.of("", "", List.of(), topologies, PoolPage.EMPTY, NOW, "");
+    StatusView view = StatusView.of(PageSamples.of(List.of(), topologies, PoolPage.EMPTY, NOW));
 
     // Then
     assertThat(view.nodes())
@@ -180,7 +193,7 @@ class HtmlPageTest {
     // When
     StatusView view =
         StatusView.of(
-            "", "", List.of(endpoint), List.of(etcd("main", "{}")), PoolPage.EMPTY, NOW, "");
+            PageSamples.of(List.of(endpoint), List.of(etcd("main", "{}")), PoolPage.EMPTY, NOW));
 
     // Then
     assertThat(view.nodes()).extracting(Node::etcd).containsExactly(Fact.UNKNOWN);
@@ -190,7 +203,7 @@ class HtmlPageTest {
   void textFromElsewhereIsNoHtml() throws IOException {
     assertThat(HtmlPage.of(view("<script>alert(1)</script>")))
         .contains("&lt;script&gt;alert(1)")
-        .doesNotContain("<script");
+        .containsOnlyOnce("<script");
   }
 
   @Test
@@ -200,7 +213,7 @@ class HtmlPageTest {
     var pools = new PoolPage(List.of(row));
 
     // Then
-    assertThat(HtmlPage.of(StatusView.of("", "", List.of(), List.of(), pools, NOW, "")))
+    assertThat(HtmlPage.of(StatusView.of(PageSamples.of(List.of(), List.of(), pools, NOW))))
         .contains("&lt;x-a&gt;", "&lt;x-b&gt;", "&lt;x-c&gt;", "&lt;x-d&gt;")
         .doesNotContain("<x-");
   }
@@ -239,23 +252,48 @@ class HtmlPageTest {
             null,
             null);
     return StatusView.of(
-        "Seen from node cp-3.",
-        "",
-        List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
-        topologies,
-        PoolPage.EMPTY,
-        NOW,
-        "the text page\n");
+        PageSamples.of(
+            List.of(EndpointReport.of("main", seen, List.of(switchover), NOW)),
+            topologies,
+            PoolPage.EMPTY,
+            NOW));
   }
 
   private static EtcdReport etcd(String name, String status) throws IOException {
     var read = new ObjectMapper().readValue(status, EtcdTopologyStatus.class);
-    return new EtcdReport(name, "cp-3", null, null, false, read, null);
+    return new EtcdReport(name, "cp-3", null, null, false, read, null, List.of());
   }
 
   private static NodeReport report(String node, boolean holds) {
     var balancer = new LoadBalancer(true, 2, "", true, Map.of(), List.of("cp-1"));
     var vrrp = new Vrrp(VIP, "eth0", holds ? "MASTER" : "BACKUP", null, holds);
     return EndpointSamples.speakingVrrp(node, Map.of("a", balancer, "b", balancer), vrrp);
+  }
+
+  @Test
+  void cordonedHolderIsDrainingAndNotSafe() throws IOException {
+    // Given
+    var status = etcd("main", ETCD.replace("[\"cp-1\"]", "[\"cp-2\"]")).status();
+    var report = new EtcdReport("main", "cp-3", null, null, false, status, null, List.of("cp-2"));
+
+    // When
+    StatusView view = view(List.of(report));
+
+    // Then
+    assertThat(view.nodes())
+        .filteredOn(Node::cordoned)
+        .extracting(Node::name, Node::mayGoDown)
+        .containsExactly(tuple("cp-2", new Fact("not yet: draining", Mark.WARNING)));
+  }
+
+  @Test
+  void memberThatIsDownGetsAStepForItsNode() throws IOException {
+    // When
+    Headline top = view("cp-3").headline();
+
+    // Then
+    assertThat(top.verdict()).isEqualTo("etcd works without cp-1, and can lose no more members.");
+    assertThat(top.steps().getFirst().text()).startsWith("Check that cp-1 is switched on");
+    assertThat(top.steps().getFirst().commands()).contains("crictl logs");
   }
 }

@@ -119,7 +119,7 @@ public final class EndpointPage {
     return remarks;
   }
 
-  private static boolean noApiServer(List<Node> nodes) {
+  public static boolean noApiServer(List<Node> nodes) {
     List<NodeReport> reports =
         nodes.stream().flatMap(node -> Stream.ofNullable(node.report())).toList();
     return !reports.isEmpty() && reports.stream().allMatch(report -> report.backendsUp() == 0);
@@ -188,14 +188,10 @@ public final class EndpointPage {
               time(move.at()),
               move.address(),
               move.nodes(),
-              outage(move),
+              move.outage().orElse(FailoverHistory.NOT_MEASURED),
               move.what() + move.woken()));
     }
     return TextTable.of(rows) + "OUTAGE is the time in which new connections failed.\n";
-  }
-
-  private static String outage(Move move) {
-    return move.outageMillis() == null ? FailoverHistory.NOT_MEASURED : move.outageMillis() + " ms";
   }
 
   private static String time(Instant time) {

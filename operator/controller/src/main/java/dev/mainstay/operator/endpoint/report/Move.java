@@ -4,11 +4,13 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.status.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +124,16 @@ public record Move(
         null,
         seen.to().equals(seen.from()) ? INTERRUPTION + times : "Move (cause not known)",
         false);
+  }
+
+  /** The outage for people, such as "250 ms" or "2 min 43 s". */
+  public Optional<String> outage() {
+    return Optional.ofNullable(outageMillis).map(Duration::ofMillis).map(Timestamps::span);
+  }
+
+  /** The same with this cause after its kind. */
+  public Move because(String cause) {
+    return new Move(at, address, nodes, outageMillis, wokenClients, what + ", " + cause, planned);
   }
 
   /** The end of a sentence about this move; may be empty. */

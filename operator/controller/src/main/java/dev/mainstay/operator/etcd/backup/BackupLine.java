@@ -16,7 +16,9 @@ public final class BackupLine {
     var line =
         new StringBuilder(
             last == null
-                ? "no verified backup yet."
+                ? status.nodes().isEmpty()
+                    ? "the nodes' directories were not read yet."
+                    : "no verified backup yet."
                 : "%s on %s in %s, test restore in %d ms."
                     .formatted(last.time(), last.node(), status.folder(), last.restoreMillis()));
     if (status.oldestTime() != null) {

@@ -88,7 +88,8 @@ public final class StateMessage {
     return Excerpt.cut((text.strip() + " " + rejoin).strip(), MAX);
   }
 
-  private static String problems(List<MemberResult> findings) {
+  /** A sentence for each member that does not participate. */
+  public static String problems(List<MemberResult> findings) {
     return findings.stream()
         .filter(f -> !f.good())
         .map(f -> f.title() + ": " + f.message() + ". ")
@@ -133,7 +134,7 @@ public final class StateMessage {
       case BELOW_MINIMUM, CORRUPT, VOTER_MISSING -> "";
       case ZONE_LOSS -> "Losing one zone loses the quorum: spread the members over three zones.";
       case EVEN_VOTERS ->
-          voters <= 2
+          voters <= 2 || voters % 2 == 1
               ? ""
               : voters
                   + " voters tolerate no more failures than "

@@ -18,23 +18,22 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
       "As root on a node, " + SCRIPT + " shows which recovery option loses the least data.";
 
   private static final String SHA256 = RestoreScript.sha256();
-  private static final String FIND = "restore=$(" + Shell.FIND_RESTORE + ")\n";
 
   static List<RecoveryStep> steps(Peer survivor, List<Peer> others, int pagePort) {
     var plan = new KubeadmRecovery(survivor, others);
     String host = Shell.word(survivor.host());
     return List.of(
-        fetch(pagePort),
-        plan.call(Procedure.STOP_OTHERS, "stop --for=" + host),
-        plan.call(
+        plan.fetch(pagePort),
+        call(Procedure.STOP_OTHERS, "stop --for=" + host),
+        call(
             "On "
                 + survivor.title()
                 + ", as root, create a single-member cluster from its data. This refuses to run"
-                + " while another node answers. To cancel before this step, run the script with"
-                + " \"start\" on the stopped nodes. To roll back after it, run it with \"undo\" on"
+                + " while another node answers. To cancel before this step, run"
+                + " \"recover start\" on the stopped nodes. To roll back after it, run \"recover undo\" on"
                 + " each node.",
             "rebuild --yes " + host),
-        plan.call(Procedure.RETURN + " Then rejoin it, as root on that node.", "rejoin " + host),
+        call(Procedure.RETURN + " Then rejoin it, as root on that node.", "rejoin " + host),
         plan.reinstalled(),
         RecoveryStep.of(
             "When all voters participate again and the data is right, delete member.before-* and"
@@ -45,37 +44,40 @@ record KubeadmRecovery(Peer survivor, List<Peer> others) {
   }
 
   /** While no operator runs, any user of the node can listen on its port. Hence the checksum. */
-  private static RecoveryStep fetch(int pagePort) {
-    return RecoveryStep.of(
-        "On each node, as root, make sure that it has the restore script. If "
-            + SCRIPT
-            + " is missing or too old, this fetches it from the status page.",
-        FIND,
-        """
-        if grep -qs read_manifest "$restore"; then exit; fi
-        umask 077; mkdir -p %1$s; cd %1$s
-        curl -fsS --noproxy '*' -m 30 -o download 127.0.0.1:%2$s%3$s &&
-          echo '%4$s  download' | sha256sum -c --status ||
-          refuse "the status page does not serve this plan's script. Copy it from another node to $PWD/restore."
-        chmod 700 download; mv download restore
-        """
-            .formatted(Shell.FETCHED, pagePort, RestoreScript.PAGE, SHA256));
-  }
-
-  private RecoveryStep call(String text, String arguments) {
+  private RecoveryStep fetch(int pagePort) {
     String members =
         Stream.concat(Stream.of(survivor), others.stream())
             .map(peer -> peer.title() + "=" + peer.urls())
             .collect(Collectors.joining(" "));
-    return RecoveryStep.of(
-        text,
-        FIND,
+    String definitions =
         """
-        [ -n "$restore" ] || refuse "this node has no restore script that only root can change. Fetch it first."
-        export ETCD_MEMBERS=%s
-        bash "$restore" %s
+        find_restore() { %s; }
+        recover() {
+          [ -n "$(find_restore)" ] || { echo "Refused: this node has no restore script that only root can change. Fetch it first." >&2; return 1; }
+          ETCD_MEMBERS=%s bash "$(find_restore)" "$@" && echo Done.
+        }
         """
-            .formatted(Shell.word(members), arguments));
+            .formatted(Shell.FIND_RESTORE, Shell.word(members));
+    RecoveryStep fetch =
+        RecoveryStep.of(
+            "On each node, as root, make sure that it has the restore script. If "
+                + SCRIPT
+                + " is missing or too old, this fetches it from the status page. It also defines"
+                + " the command recover for the next steps, so paste it into each new shell.",
+            """
+            if grep -qs read_manifest "$(find_restore)"; then exit; fi
+            umask 077; mkdir -p %1$s; cd %1$s
+            curl -fsS --noproxy '*' -m 30 -o download 127.0.0.1:%2$s%3$s &&
+              echo '%4$s  download' | sha256sum -c --status ||
+              refuse "the status page does not serve this plan's script. Copy it from another node to $PWD/restore."
+            chmod 700 download; mv download restore
+            """
+                .formatted(Shell.FETCHED, pagePort, RestoreScript.PAGE, SHA256));
+    return new RecoveryStep(fetch.text(), definitions + fetch.commands());
+  }
+
+  private static RecoveryStep call(String text, String arguments) {
+    return new RecoveryStep(text, "recover " + arguments);
   }
 
   /** With the default path of admin.conf, kubeadm 1.36 uses the address of the default route. */

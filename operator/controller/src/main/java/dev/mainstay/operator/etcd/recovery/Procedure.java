@@ -1,9 +1,11 @@
 package dev.mainstay.operator.etcd.recovery;
 
 import dev.mainstay.operator.etcd.observe.EtcdTargets;
+import dev.mainstay.operator.etcd.observe.Shell;
 import dev.mainstay.operator.status.Layout;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The steps that make a new cluster out of one member's data, for the plan and for the file. */
 final class Procedure {
@@ -49,6 +51,23 @@ final class Procedure {
                   + survivor.title()
                   + " as your distribution describes it, and add the others with empty data.");
     };
+  }
+
+  /** The one command that does all further steps, where it works. */
+  static Optional<RecoveryStep> forWholeCluster(EtcdTargets targets, Roster roster) {
+    String nodes =
+        roster.peers().stream().map(p -> Shell.word(p.host())).collect(Collectors.joining(" "));
+    return advice(targets)
+        .filter(_ -> roster.peers().stream().allMatch(Peer::plain))
+        .map(
+            _ ->
+                new RecoveryStep(
+                    "Recover the whole cluster from a machine that has Mainstay's files and ssh to"
+                        + " the nodes. This proposes what loses least, a member's data or a backup,"
+                        + " and asks before it changes anything. Add --gone with the address of each"
+                        + " node that is switched off. "
+                        + RecoveryStep.ENOUGH,
+                    "bash support/restore-cluster.sh " + nodes));
   }
 
   /** Names the script {@code restore}, where it works. */

@@ -55,11 +55,12 @@ final class RecoveryPlanner {
     List<Peer> usable = voters.stream().filter(p -> p.position() != null && !p.corrupt()).toList();
     Optional<Peer> named = usable.stream().filter(p -> !out.contains(p)).max(NEWEST);
     List<RecoveryStep> steps = new ArrayList<>();
+    steps.add(startMembers(out, Math.max(1, out.size() - (voters.size() - 1) / 2)));
     steps.add(save(voters.size(), pagePort));
     if (view.lossPrecision() != Precision.Proven) {
       steps.add(compare(targets, pagePort));
     }
-    steps.add(startMembers(out, Math.max(1, out.size() - (voters.size() - 1) / 2)));
+    Procedure.forWholeCluster(targets, roster).ifPresent(steps::add);
     // Only nodes have a file with their own steps.
     Optional<Peer> source = targets.stacked() ? named : named.or(() -> usable.stream().max(NEWEST));
     steps.add(choice(targets, view, roster, source));

@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
  * @param text where it is done, and what it does; one line
  * @param commands lines to paste into a shell; empty if there are none
  */
-record RecoveryStep(String text, String commands) {
+public record RecoveryStep(String text, String commands) {
+  /** Ends the text of a step after which the rest is an alternative. */
+  static final String ENOUGH = "The remaining steps are only for doing it without ssh.";
+
   /**
    * A member without a quorum may be silent on its client port, but it accepts connections on its
    * peer port. Only bash is needed to find that out.
@@ -18,6 +21,16 @@ record RecoveryStep(String text, String commands) {
       """
       answers() { timeout 3 bash -c ": </dev/tcp/$1" 2>/dev/null; }
       """;
+
+  /** An entry of {@code status.recoveryPlan.steps}. */
+  public static RecoveryStep parse(String entry) {
+    String[] parts = entry.split("\n", 2);
+    return new RecoveryStep(parts[0], parts.length == 2 ? parts[1] : "");
+  }
+
+  public boolean isEnough() {
+    return text.endsWith(ENOUGH);
+  }
 
   static RecoveryStep of(String text) {
     return new RecoveryStep(text, "");

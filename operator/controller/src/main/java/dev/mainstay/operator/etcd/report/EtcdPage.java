@@ -2,7 +2,6 @@ package dev.mainstay.operator.etcd.report;
 
 import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
-import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.RecoveryPlan;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Transition;
 import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction;
@@ -10,7 +9,6 @@ import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.operator.etcd.backup.BackupLine;
 import dev.mainstay.operator.etcd.drain.GuardLines;
 import dev.mainstay.operator.etcd.quorum.RestoreRecord;
-import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
 import dev.mainstay.operator.status.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +36,9 @@ public final class EtcdPage {
       page.members(orEmpty(status.members()));
       page.troubles(status);
       page.advice(status);
-      page.space(report.spacePlan());
+      if (report.spacePlan() != null) {
+        page.line("FULL DATABASE  " + report.spacePlan().summary() + "\n");
+      }
       page.history(orEmpty(status.history()));
     }
     return page.out.toString();
@@ -50,7 +50,7 @@ public final class EtcdPage {
         "etcd %s: %s"
             .formatted(
                 report.topology().isEmpty() ? "(no EtcdTopology)" : report.topology(),
-                Objects.requireNonNullElse(status.state(), EtcdTopologyStatus.State.Unknown)));
+                new EtcdFigures(status).stateText()));
     line(Objects.requireNonNullElse(status.summary(), ""));
     line(
         "Observed by %s%s."
@@ -71,10 +71,11 @@ public final class EtcdPage {
     if (quorum != null) {
       line(
           "TOLERANCE %s (voter failures that etcd tolerates now)"
-              .formatted(number(quorum.faultToleranceNow())));
-      line(
-          "          %s if all voters in an unknown state are healthy"
-              .formatted(number(quorum.faultToleranceUpper())));
+              .formatted(new EtcdFigures(status).toleranceText()));
+      Integer upper = quorum.faultToleranceUpper();
+      if (quorum.unknown() > 0 && upper != null && upper >= 0) {
+        line("          %d if all voters in an unknown state are healthy".formatted(upper));
+      }
       line("          %d when all voters are healthy".formatted(quorum.faultToleranceNominal()));
       line(
           "QUORUM    %s, %d required, %d unknown, %s"
@@ -154,17 +155,8 @@ public final class EtcdPage {
     return !condition.status().equals(good);
   }
 
-  /** Lists what to do, with commands that can be copied. */
+  /** The recommended repairs, with commands that can be copied. */
   private void advice(EtcdTopologyStatus status) {
-    RecoveryPlan plan = status.recoveryPlan();
-    if (plan != null) {
-      line("RECOVERY" + (plan.member() == null ? "" : "  from the data of: " + plan.member()));
-      int step = 1;
-      for (String text : plan.steps()) {
-        line("%2d. %s".formatted(step++, text));
-      }
-      line("");
-    }
     List<PlannedAction> actions = orEmpty(status.plannedActions());
     for (PlannedAction action : actions) {
       line(
@@ -182,21 +174,6 @@ public final class EtcdPage {
     }
   }
 
-  private void space(@Nullable SpacePlan plan) {
-    if (plan == null) {
-      return;
-    }
-    line("FULL DATABASE  " + plan.summary());
-    int number = 1;
-    for (SpacePlan.Step step : plan.steps()) {
-      line("%2d. %s".formatted(number++, step.text()));
-      if (step.command() != null) {
-        line("    " + step.command());
-      }
-    }
-    line("");
-  }
-
   private void history(List<Transition> history) {
     for (Transition t : history.reversed()) {
       line("%s  %s -> %s  %s".formatted(t.time(), t.from(), t.to(), t.reason()));
@@ -205,10 +182,6 @@ public final class EtcdPage {
 
   private void table(List<List<String>> rows) {
     out.append(TextTable.of(rows));
-  }
-
-  private static String number(@Nullable Integer number) {
-    return number == null ? "not known" : number.toString();
   }
 
   private static String firstOf(@Nullable String a, @Nullable String b, String otherwise) {

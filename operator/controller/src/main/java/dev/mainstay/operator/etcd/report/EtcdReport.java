@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.report;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param ageSeconds time since then; null before the first
  * @param stale whether the observation is too old; then the status is Unknown
  * @param spacePlan the way out of a full database; null while none is needed
+ * @param cordoned names of the nodes that were last seen cordoned
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record EtcdReport(
@@ -24,4 +26,5 @@ public record EtcdReport(
     @Nullable Double ageSeconds,
     boolean stale,
     EtcdTopologyStatus status,
-    @Nullable SpacePlan spacePlan) {}
+    @Nullable SpacePlan spacePlan,
+    List<String> cordoned) {}

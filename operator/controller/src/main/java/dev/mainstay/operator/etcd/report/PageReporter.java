@@ -6,6 +6,7 @@ import dev.mainstay.operator.etcd.quorum.TopologyView;
 import dev.mainstay.operator.etcd.repair.nospace.SpacePlan;
 import dev.mainstay.operator.status.EtcdReason;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,7 +40,7 @@ public final class PageReporter implements Supplier<EtcdReport> {
               before,
               0,
               false);
-      return new EtcdReport("", factory.observer(), null, null, false, nothing, null);
+      return new EtcdReport("", factory.observer(), null, null, false, nothing, null, List.of());
     }
     EtcdObservation observation = seen.get();
     EtcdTopologyStatus status = factory.of(observation, before, 0, false);
@@ -51,6 +52,7 @@ public final class PageReporter implements Supplier<EtcdReport> {
         factory.age(observation).toMillis() / 1000.0,
         factory.isStale(observation),
         status,
-        spacePlan.apply(observation.view()).orElse(null));
+        spacePlan.apply(observation.view()).orElse(null),
+        observation.view().cordons().nodes().stream().sorted().toList());
   }
 }

@@ -5,6 +5,7 @@ import dev.mainstay.operator.etcd.quorum.StateMessage;
 import dev.mainstay.operator.etcd.quorum.TopologyView;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,26 @@ final class Summary {
         view.links().interrupted().unconfirmed().isEmpty()
             ? ""
             : " After an interruption, the links between followers count once all their heartbeats arrive again.";
-    return numbers + consequence(view) + links + " " + StateMessage.of(view);
+    return numbers
+        + unsettled(view).orElseGet(() -> consequence(view) + links + " " + StateMessage.of(view));
+  }
+
+  /** The members are published sooner than the state, which has a hold time. */
+  private static Optional<String> unsettled(TopologyView view) {
+    boolean enough = view.quorum().filter(q -> q.margin() >= 0).isPresent();
+    return switch (view.state()) {
+      case Healthy, Degraded, AtRisk, ReadOnly ->
+          enough
+              ? Optional.empty()
+              : Optional.of(
+                  ("no quorum is proven now, as in an election. "
+                          + StateMessage.problems(view.findings()))
+                      .strip());
+      case QuorumLost ->
+          Optional.of("the quorum seems to be back, which the next probe has to confirm.")
+              .filter(_ -> enough);
+      case Unknown, SplitBrain -> Optional.empty();
+    };
   }
 
   /**
@@ -50,7 +70,8 @@ final class Summary {
           };
       case SplitBrain -> "there is more than one cluster.";
       case Healthy, Degraded, AtRisk, ReadOnly -> {
-        int now = view.faultToleranceNow().orElse(-1);
+        int now =
+            Math.min(view.faultToleranceNow().orElse(-1), view.quorum().orElseThrow().margin());
         yield now < 0
             ? "how many more may fail is not known."
             : now == 0

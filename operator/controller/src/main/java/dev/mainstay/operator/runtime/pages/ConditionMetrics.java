@@ -5,6 +5,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.operator.status.Timestamps;
+import dev.mainstay.operator.web.ResourceWarning;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

@@ -9,6 +9,7 @@ import dev.mainstay.operator.protocol.http.Request;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.RootCause;
 import dev.mainstay.operator.token.StatusToken;
+import dev.mainstay.operator.web.HtmlPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -40,13 +41,10 @@ public final class HttpPages implements AutoCloseable {
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String HTML = "text/html; charset=utf-8";
 
-  /** The page has no scripts, and loads nothing. */
-  private static final String HTML_POLICY =
-      "Content-Security-Policy: default-src 'none'; style-src 'unsafe-inline';"
-          + " frame-ancestors 'none'\r\n";
-
   private static final String ASK_FOR_TOKEN =
       "WWW-Authenticate: Bearer\r\nWWW-Authenticate: Basic realm=\"Mainstay\"\r\n";
+  private static final String WRONG_TOKEN =
+      "Wrong password or token. The token changes every 30 days.\n\n";
   private static final Page NOT_FOUND = plain(404, "not found\n");
 
   /** The first path with which a request begins is the longest. */
@@ -137,7 +135,11 @@ public final class HttpPages implements AutoCloseable {
             return NOT_FOUND;
           }
           return request.accept().contains("text/html")
-              ? new Page(200, HTML, HTML_POLICY, html.get())
+              ? new Page(
+                  200,
+                  HTML,
+                  "Content-Security-Policy: " + HtmlPage.POLICY + "\r\nCache-Control: no-store\r\n",
+                  html.get())
               : plain(200, text.get());
         });
   }
@@ -152,7 +154,11 @@ public final class HttpPages implements AutoCloseable {
         (request, source) ->
             source.inet().isLoopbackAddress() || token.get().accepts(request.authorization())
                 ? page.apply(request)
-                : new Page(401, TEXT, ASK_FOR_TOKEN, noToken()));
+                : new Page(
+                    401,
+                    TEXT,
+                    ASK_FOR_TOKEN,
+                    (request.authorization().isEmpty() ? "" : WRONG_TOKEN) + noToken()));
     return this;
   }
 

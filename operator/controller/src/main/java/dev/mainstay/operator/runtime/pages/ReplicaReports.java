@@ -12,6 +12,9 @@ import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.status.ComponentHealth;
+import dev.mainstay.operator.web.OutageCauses;
+import dev.mainstay.operator.web.ReplicaPage;
+import dev.mainstay.operator.web.ResourceWarning;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -27,6 +30,7 @@ import java.util.function.Supplier;
  */
 public record ReplicaReports(
     String node,
+    Instant since,
     Clock clock,
     EndpointObserver observer,
     Targets targets,
@@ -40,13 +44,15 @@ public record ReplicaReports(
   public ReplicaPage page() {
     Instant now = clock.instant();
     List<EndpointReport> endpoints = endpoints(now);
+    List<EtcdReport> topologies = etcd.reports();
     return new ReplicaPage(
         node,
+        since,
         now,
         apiReachable.getAsBoolean(),
         leading.getAsBoolean(),
-        endpoints,
-        etcd.reports(),
+        endpoints.stream().map(endpoint -> OutageCauses.add(endpoint, topologies)).toList(),
+        topologies,
         poolPage(endpoints),
         certificates.apply(now),
         components.get().line(),

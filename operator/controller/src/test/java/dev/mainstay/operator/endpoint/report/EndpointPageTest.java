@@ -15,6 +15,7 @@ import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
 import dev.mainstay.operator.testing.Golden;
+import dev.mainstay.operator.web.PageSamples;
 import dev.mainstay.operator.web.StatusView;
 import java.io.IOException;
 import java.time.Duration;
@@ -100,7 +101,7 @@ class EndpointPageTest {
     var report = EndpointReport.of("main", view, List.of(), NOW);
 
     // When
-    var page = StatusView.of("cp-1", "", List.of(report), List.of(), PoolPage.EMPTY, NOW, "");
+    var page = StatusView.of(PageSamples.of(List.of(report), List.of(), PoolPage.EMPTY, NOW));
 
     // Then
     assertThat(page.addresses().getFirst().answer().mark()).isEqualTo(StatusView.Mark.BAD);

@@ -19,6 +19,7 @@ import dev.mainstay.operator.pool.report.PoolPage;
 import dev.mainstay.operator.protocol.report.PartialFailure;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.web.PageSamples;
 import dev.mainstay.operator.web.StatusView;
 import java.util.List;
 import java.util.Map;
@@ -232,9 +233,7 @@ class PartialFailureTest {
     var reports = List.of(EndpointReport.of("main", view, List.of(), NOW));
 
     // When
-    StatusView browser =
-        StatusView.of(
-            "", "", reports, List.of(), PoolPage.EMPTY, NOW, EndpointPage.of(reports, NOW));
+    StatusView browser = StatusView.of(PageSamples.of(reports, List.of(), PoolPage.EMPTY, NOW));
 
     // Then
     assertThat(browser.text()).contains("node cp-1 " + DEAF, "cp-1  PARTIAL FAILURE");

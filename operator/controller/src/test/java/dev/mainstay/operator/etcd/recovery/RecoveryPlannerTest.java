@@ -99,9 +99,9 @@ class RecoveryPlannerTest {
         new Replica(members).watch().then(TIMEOUT, members - 1, members).plan().orElseThrow();
 
     // Then
-    assertThat(plan.steps().get(1))
-        .startsWith(members == 3 ? "Rule out a network partition" : "Try to recover");
-    assertThat(text(plan)).contains("start etcd again on 1 of the members");
+    assertThat(plan.steps().getFirst()).contains("start etcd again on 1 of the members");
+    assertThat(plan.steps().get(2).startsWith("Rule out a network partition"))
+        .isEqualTo(members == 3);
   }
 
   @ParameterizedTest

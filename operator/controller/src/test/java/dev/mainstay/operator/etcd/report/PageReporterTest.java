@@ -11,6 +11,8 @@ import dev.mainstay.operator.etcd.quorum.SimulatedEtcd;
 import dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate;
 import dev.mainstay.operator.etcd.repair.SimulatedRounds;
 import dev.mainstay.operator.etcd.repair.nospace.SpacePlanner;
+import dev.mainstay.operator.pool.report.PoolPage;
+import dev.mainstay.operator.web.PageSamples;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -125,7 +127,7 @@ class PageReporterTest {
     String page = page(reporter(prober).get());
     assertThat(page)
         .contains("etcd main: QuorumLost")
-        .contains("TOLERANCE -1 (voter failures")
+        .contains("TOLERANCE none (voter failures")
         .contains("Healthy -> QuorumLost");
     assertThat(value("mainstay.etcd.quorum.available")).isZero();
   }
@@ -168,9 +170,12 @@ class PageReporterTest {
     prober.rounds(2);
 
     // Then
-    assertThat(page(reporter.get()))
+    assertThat(
+            PageSamples.of(List.of(), List.of(reporter.get()), PoolPage.EMPTY, SimulatedEtcd.START)
+                .text())
+        .startsWith("OUTAGE: etcd is full, and refuses writes.")
         .contains("FULL DATABASE  The database is full")
-        .containsPattern("\n 4\\. On cp-2, defragment .*\n    e\\(\\) .* defrag .*\n");
+        .containsPattern("\n 4\\. On cp-2, defragment .*\ne\\(\\) .* defrag .*\n");
   }
 
   @Test

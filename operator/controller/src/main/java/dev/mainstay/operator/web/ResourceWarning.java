@@ -1,4 +1,4 @@
-package dev.mainstay.operator.runtime.pages;
+package dev.mainstay.operator.web;
 
 import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
@@ -25,6 +25,19 @@ public record ResourceWarning(String kind, String name, Warning warning) {
             of(topologies, EtcdTopologyStatus::warnings),
             of(pools, AddressPoolStatus::warnings))
         .flatMap(Function.identity())
+        .toList();
+  }
+
+  /** The reason of each endpoint that is not Ready. The probes do not see every such reason. */
+  public static List<ResourceWarning> notReady(Collection<ControlPlaneEndpoint> endpoints) {
+    return of(
+            endpoints,
+            status ->
+                Stream.ofNullable(status.conditions())
+                    .flatMap(List::stream)
+                    .filter(c -> c.type().equals("Ready") && c.status().equals("False"))
+                    .map(c -> new Warning(c.reason(), "", c.message()))
+                    .toList())
         .toList();
   }
 

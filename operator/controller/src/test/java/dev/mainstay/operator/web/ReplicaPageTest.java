@@ -1,4 +1,4 @@
-package dev.mainstay.operator.runtime.pages;
+package dev.mainstay.operator.web;
 
 import static dev.mainstay.operator.testing.Addresses.ip;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +25,7 @@ class ReplicaPageTest {
   private static final Instant NOW = Instant.parse("2026-01-02T03:14:15.926Z");
 
   @Test
-  void virtualIpsAreShownBeforeEtcd() throws IOException {
+  void verdictAndStepsComeBeforeTheDetails() throws IOException {
     // Given
     var view =
         new EndpointView(
@@ -33,13 +33,14 @@ class ReplicaPageTest {
             Map.of(),
             List.of());
     var nothing = new ObjectMapper().readValue("{}", EtcdTopologyStatus.class);
-    var etcd = new EtcdReport("main", "cp-2", null, null, false, nothing, null);
+    var etcd = new EtcdReport("main", "cp-2", null, null, false, nothing, null, List.of());
     var endpoint = EndpointReport.of("main", view, List.of(), NOW);
 
     // When
     String page =
         new ReplicaPage(
                 "cp-2",
+                NOW.minusSeconds(60),
                 NOW,
                 false,
                 false,
@@ -55,9 +56,11 @@ class ReplicaPageTest {
 
     // Then
     assertThat(page)
-        .startsWith(
-            "Seen from node cp-2 at 2026-01-02T03:14:15Z. The API server does NOT answer.\n")
+        .startsWith("NOT KNOWN: Whether etcd has a quorum is not known.\n")
         .containsSubsequence(
+            "Also: This node cannot reach the API.\n",
+            "NEXT STEPS",
+            "Seen from node cp-2 at 2026-01-02T03:14:15Z. It has watched since 2026-01-02T03:13:15Z.",
             "EtcdTopology main, Why: Act.\n",
             "VIRTUAL IP 192.0.2.100 (main) answers",
             "etcd main: Unknown");

@@ -1,0 +1,80 @@
+package dev.mainstay.operator.web;
+
+import dev.mainstay.operator.etcd.recovery.RecoveryStep;
+import dev.mainstay.operator.web.StatusView.Mark;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The top of the status page: one verdict, and what to do next. Pure.
+ *
+ * @param also the other findings, the worst first
+ * @param steps the safest first
+ * @param further the other steps of all plans, which most readers do not need
+ */
+public record Headline(
+    Mark mark,
+    String verdict,
+    List<String> also,
+    List<RecoveryStep> steps,
+    List<RecoveryStep> further) {
+
+  /** Of equally bad findings, the first one counts, so causes come before their effects. */
+  static Headline of(List<Finding> findings) {
+    List<Finding> sorted =
+        findings.stream()
+            .distinct()
+            .sorted(Comparator.comparing(Finding::mark).reversed())
+            .toList();
+    if (sorted.isEmpty()) {
+      return new Headline(Mark.GOOD, "All is well.", List.of(), List.of(), List.of());
+    }
+    Finding worst = sorted.getFirst();
+    // In an outage, nothing may stand between the reader and its cause.
+    List<RecoveryStep> next =
+        sorted.stream()
+            .limit(worst.mark() == Mark.BAD && !worst.steps().isEmpty() ? 1 : sorted.size())
+            .flatMap(finding -> finding.steps().stream())
+            .distinct()
+            .toList();
+    return new Headline(
+        worst.mark(),
+        worst.text(),
+        sorted.stream().skip(1).map(Finding::text).toList(),
+        next,
+        sorted.stream()
+            .filter(
+                finding ->
+                    finding.equals(worst) || finding.steps().size() + finding.further().size() > 1)
+            .flatMap(finding -> Stream.concat(finding.steps().stream(), finding.further().stream()))
+            .filter(step -> !next.contains(step))
+            .distinct()
+            .toList());
+  }
+
+  /** The verdict's colour, in a word. */
+  public String word() {
+    return switch (mark) {
+      case GOOD -> "OK";
+      case WARNING -> "WARNING";
+      case UNKNOWN -> "NOT KNOWN";
+      case BAD -> "OUTAGE";
+    };
+  }
+
+  /** For a terminal. Commands are not indented, so that they can be pasted as they are. */
+  public String text() {
+    var text = new StringBuilder(word() + ": " + verdict + "\n");
+    also.forEach(one -> text.append("Also: ").append(one).append('\n'));
+    text.append(steps.isEmpty() ? "" : "\nNEXT STEPS\n");
+    int number = 1;
+    for (List<RecoveryStep> part : List.of(steps, further)) {
+      for (RecoveryStep step : part) {
+        text.append("%2d. %s".formatted(number++, step.text())).append('\n');
+        text.append(step.commands().isEmpty() ? "" : step.commands().strip() + "\n");
+      }
+    }
+    return text.toString();
+  }
+}
