@@ -81,6 +81,9 @@ class DashboardsE2E {
   private static List<String> queries(List<JsonNode> objects) throws IOException {
     List<String> queries = new ArrayList<>();
     for (JsonNode map : Chart.ofKind(objects, "ConfigMap")) {
+      if (!map.at("/metadata/labels").has("grafana_dashboard")) {
+        continue;
+      }
       for (JsonNode text : map.path("data")) {
         new ObjectMapper()
             .readTree(text.asText())
