@@ -20,7 +20,7 @@
 <p>Also: ${String.join(" ", top.also())}</p>
 @endif
 </header>
-@if(!top.steps().isEmpty())
+@if(!top.steps().isEmpty() || !top.further().isEmpty())
 <section id="steps">
 <h2>Next steps</h2>
 @template.steps(steps = top.steps(), first = 1)

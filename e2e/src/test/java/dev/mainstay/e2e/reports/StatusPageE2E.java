@@ -163,7 +163,16 @@ class StatusPageE2E {
     assertThat(browser.text("h1")).startsWith("WARNING: Backups of etcd: failing, the newest is");
     assertThat(browser.value("document.images.length").asInt()).isZero();
     photograph("backups-fail");
-    var _ = new BackupGuide(mainstay).takeNow();
+    // The operator does not remove a field that kubectl owns.
+    cluster
+        .kubectl(
+            "patch",
+            "etcdtopo/main",
+            "--subresource=status",
+            "--type=merge",
+            "-p",
+            "status: {backup: {failure: null}}")
+        .orThrow("patch the status");
   }
 
   @Test

@@ -38,7 +38,8 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
           "PerformanceHealthy",
           "CertificatesValid");
 
-  List<Finding> all() {
+  /** Of etcd itself. */
+  List<Finding> ofQuorum() {
     if (report.topology().isEmpty()) {
       return List.of(
           Finding.of(
@@ -51,6 +52,15 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
     if (space != null) {
       found.add(new Finding(Mark.BAD, space.summary(), space()));
     }
+    return found;
+  }
+
+  /** Of backups and drains. */
+  List<Finding> ofProtections() {
+    if (report.topology().isEmpty()) {
+      return List.of();
+    }
+    List<Finding> found = new ArrayList<>();
     Fact backups = BackupFact.of(report.status(), now);
     // k3s and RKE2 take snapshots themselves.
     if (backups.mark() != Mark.GOOD

@@ -29,10 +29,12 @@ final class Findings {
                         Mark.BAD,
                         "This node loses packets, so its page may be wrong.",
                         "Read the page of another node, and follow no recovery plan of this one.")));
+    List<EtcdFindings> etcd = new ArrayList<>();
     for (var report : page.etcd()) {
       String name = page.etcd().size() > 1 ? "etcd " + report.topology() : "etcd";
-      found.addAll(new EtcdFindings(report, name, page.certificates().layout(), page.now()).all());
+      etcd.add(new EtcdFindings(report, name, page.certificates().layout(), page.now()));
     }
+    etcd.forEach(one -> found.addAll(one.ofQuorum()));
     page.endpoints()
         .forEach(endpoint -> EndpointFindings.of(endpoint, page.now()).forEach(found::add));
     if (found.stream().noneMatch(finding -> finding.text().equals(EndpointFindings.NO_API))) {
@@ -57,6 +59,7 @@ final class Findings {
         && certificates.reason() != EndpointReason.CERTIFICATE_EXPIRED) {
       found.add(Finding.of(Mark.WARNING, "Certificates expire soon.", certificates.message()));
     }
+    etcd.forEach(one -> found.addAll(one.ofProtections()));
     page.pools().rows().stream()
         .filter(row -> row.holders() != null && !row.good())
         .forEach(

@@ -67,13 +67,17 @@ public record Headline(
   public String text() {
     var text = new StringBuilder(word() + ": " + verdict + "\n");
     also.forEach(one -> text.append("Also: ").append(one).append('\n'));
-    text.append(steps.isEmpty() ? "" : "\nNEXT STEPS\n");
-    int number = 1;
-    for (List<RecoveryStep> part : List.of(steps, further)) {
-      for (RecoveryStep step : part) {
-        text.append("%2d. %s".formatted(number++, step.text())).append('\n');
-        text.append(step.commands().isEmpty() ? "" : step.commands().strip() + "\n");
-      }
+    return text
+        + list("NEXT STEPS", steps, 1)
+        + list("THE REMAINING STEPS", further, steps.size() + 1);
+  }
+
+  private static String list(String title, List<RecoveryStep> part, int first) {
+    var text = new StringBuilder(part.isEmpty() ? "" : "\n" + title + "\n");
+    int number = first;
+    for (RecoveryStep step : part) {
+      text.append("%2d. %s".formatted(number++, step.text())).append('\n');
+      text.append(step.commands().isEmpty() ? "" : step.commands().strip() + "\n");
     }
     return text.toString();
   }
