@@ -52,7 +52,7 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
     if (space != null) {
       found.add(new Finding(Mark.BAD, space.summary(), space()));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   /** Of backups and drains. */
@@ -71,7 +71,7 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
       found.add(Finding.of(Mark.WARNING, text, Stream.ofNullable(why).toArray(String[]::new)));
     }
     found.addAll(drains(report.status().drainGuard()));
-    return found;
+    return List.copyOf(found);
   }
 
   private List<Finding> state() {

@@ -2,7 +2,6 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.Profile;
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.Provider;
 import dev.mainstay.api.v1alpha1.HAProxyKeepalived;
 import dev.mainstay.api.v1alpha1.KubeVip;
 import dev.mainstay.api.v1alpha1.VirtualIP;
@@ -23,7 +22,7 @@ final class IgnoredSettings {
   /** {@code nodes}: the selected ones. */
   static List<Warning> of(ControlPlaneEndpointSpec spec, Set<String> nodes) {
     List<Warning> found = new ArrayList<>();
-    boolean kubeVip = spec.provider() == Provider.KubeVip;
+    boolean kubeVip = spec.provider() == ControlPlaneEndpointSpec.Provider.KubeVip;
     String provider = "with the provider %s. Remove it".formatted(spec.provider());
     if (!kubeVip && !spec.kubeVip().equals(KubeVip.DEFAULT)) {
       found.add(warning("spec.kubeVip", provider + ", or set spec.provider to KubeVip"));
