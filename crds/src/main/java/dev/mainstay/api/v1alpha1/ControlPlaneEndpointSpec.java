@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +141,29 @@ public record ControlPlaneEndpointSpec(
    */
   public boolean routed() {
     return provider == Provider.KubeVip && kubeVip.bgp() != null;
+  }
+
+  /** The paths of the fields that are set, although only the other provider reads them. */
+  public List<String> fieldsOfTheOtherProvider() {
+    if (provider != Provider.KubeVip) {
+      return kubeVip.equals(KubeVip.DEFAULT) ? List.of() : List.of("spec.kubeVip");
+    }
+    List<String> fields = new ArrayList<>();
+    if (haproxyKeepalived.virtualRouterId() != HAProxyKeepalived.DEFAULT.virtualRouterId()) {
+      fields.add("spec.haproxyKeepalived.virtualRouterId");
+    }
+    if (failover.profile() != Failover.DEFAULT.profile()) {
+      fields.add("spec.failover.profile");
+    }
+    if (failover.preempt()) {
+      fields.add("spec.failover.preempt");
+    }
+    for (int i = 0; i < virtualIPs.size(); i++) {
+      if (virtualIPs.get(i).preferredNode() != null) {
+        fields.add("spec.virtualIPs[%d].preferredNode".formatted(i));
+      }
+    }
+    return List.copyOf(fields);
   }
 
   /** Whether the Service {@code default/kubernetes} should lead to a virtual IP. */

@@ -23,7 +23,7 @@ public record HAProxyKeepalived(
         int virtualRouterId,
     @JsonPropertyDescription("Overrides the data plane image that the chart sets.")
         @Nullable Images images) {
-  public static final HAProxyKeepalived DEFAULT = new HAProxyKeepalived(51, null);
+  static final HAProxyKeepalived DEFAULT = new HAProxyKeepalived(51, null);
 
   public HAProxyKeepalived {
     virtualRouterId = virtualRouterId == 0 ? 51 : virtualRouterId;

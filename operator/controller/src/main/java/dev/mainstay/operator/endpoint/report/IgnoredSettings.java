@@ -1,10 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec;
-import dev.mainstay.api.v1alpha1.ControlPlaneEndpointSpec.Profile;
-import dev.mainstay.api.v1alpha1.HAProxyKeepalived;
 import dev.mainstay.api.v1alpha1.KubeVip;
-import dev.mainstay.api.v1alpha1.VirtualIP;
 import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.Warnings;
@@ -22,32 +19,17 @@ final class IgnoredSettings {
   /** {@code nodes}: the selected ones. */
   static List<Warning> of(ControlPlaneEndpointSpec spec, Set<String> nodes) {
     List<Warning> found = new ArrayList<>();
-    boolean kubeVip = spec.provider() == ControlPlaneEndpointSpec.Provider.KubeVip;
-    String provider = "with the provider %s. Remove it".formatted(spec.provider());
-    if (!kubeVip && !spec.kubeVip().equals(KubeVip.DEFAULT)) {
-      found.add(warning("spec.kubeVip", provider + ", or set spec.provider to KubeVip"));
-    }
+    List<String> foreign = spec.fieldsOfTheOtherProvider();
+    foreign.forEach(
+        field ->
+            found.add(warning(field, "with this provider. Remove it, or change spec.provider")));
     if (spec.routed() && !spec.kubeVip().lease().equals(KubeVip.DEFAULT.lease())) {
       found.add(warning("spec.kubeVip.lease", "with BGP. Remove it"));
     }
-    if (kubeVip
-        && spec.haproxyKeepalived().virtualRouterId()
-            != HAProxyKeepalived.DEFAULT.virtualRouterId()) {
-      found.add(warning("spec.haproxyKeepalived.virtualRouterId", provider));
-    }
-    if (kubeVip && spec.failover().profile() != Profile.Balanced) {
-      found.add(warning("spec.failover.profile", provider));
-    }
-    if (kubeVip && spec.failover().preempt()) {
-      found.add(warning("spec.failover.preempt", provider));
-    }
     for (int i = 0; i < spec.virtualIPs().size(); i++) {
-      VirtualIP vip = spec.virtualIPs().get(i);
-      String node = vip.preferredNode();
+      String node = spec.virtualIPs().get(i).preferredNode();
       String field = "spec.virtualIPs[%d].preferredNode".formatted(i);
-      if (node != null && kubeVip) {
-        found.add(warning(field, provider));
-      } else if (node != null && !nodes.isEmpty() && !nodes.contains(node)) {
+      if (node != null && !foreign.contains(field) && !nodes.isEmpty() && !nodes.contains(node)) {
         found.add(
             warning(
                 field,
