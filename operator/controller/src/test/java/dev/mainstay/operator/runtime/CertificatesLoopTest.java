@@ -57,7 +57,8 @@ class CertificatesLoopTest {
           () -> {
             assertThat(page(port, "/", "text/plain"))
                 .containsSubsequence(
-                    "does NOT answer",
+                    "OUTAGE: Certificates have expired.",
+                    "This node cannot reach the API.",
                     "CERTIFICATES HAVE EXPIRED",
                     CAUSE,
                     "VIRTUAL IP",
@@ -65,7 +66,7 @@ class CertificatesLoopTest {
                     "etcd CA on cp-1")
                 .containsPattern("API server's certificate on cp-1 +21\\d\\d-");
             assertThat(page(port, "/", "text/html"))
-                .contains("<p class=\"bad\">CERTIFICATES HAVE EXPIRED");
+                .contains("<h1 class=\"bad\">OUTAGE: Certificates have expired.");
             assertThat(page(port, "/status", "application/json"))
                 .contains("ETCD_CLIENT", "notAfter");
           });

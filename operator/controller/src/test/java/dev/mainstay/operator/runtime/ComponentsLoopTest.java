@@ -57,7 +57,7 @@ class ComponentsLoopTest {
       assertThat(page(port, "/", "text/plain"))
           .contains("kube-scheduler runs on 0 of 3 nodes; down on cp-1");
       assertThat(page(port, "/", "text/html"))
-          .contains("<p class=\"bad\">kube-scheduler runs on 0");
+          .contains("<h1 class=\"warning\">", "<li>kube-scheduler runs on 0");
     }
   }
 }
