@@ -50,6 +50,14 @@ class SilenceE2E {
               e ->
                   Conditions.status(e, "ComponentsHealthy").equals("True")
                       && Conditions.status(e, "TokensAccepted").equals("True"));
+      var _ =
+          mainstay.awaitEndpoint(
+              "the certificates that the backup pods have read on each node have arrived",
+              SharedCluster.LONG,
+              e ->
+                  Conditions.find(e, "CertificatesValid")
+                      .filter(c -> c.message().contains("Not checked: the kubelets' rotating"))
+                      .isPresent());
       Waiting.sleep(AFTER_SETTLING);
       EtcdTopologyStatus before = mainstay.topology().getStatus().withoutReadings();
       ControlPlaneEndpointStatus endpoint = withoutHeartbeat(mainstay);
