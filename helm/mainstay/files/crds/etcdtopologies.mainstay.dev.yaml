@@ -521,7 +521,7 @@ spec:
                           maxLength: 40
                           type: string
                         certificates:
-                          description: The certificate and the CA in the node's /etc/kubernetes that expire first; absent if they were not read.
+                          description: "The certificate and the CA in the node's /etc/kubernetes that expire first, and a file that cannot be read, with empty times. Absent if none was read."
                           items:
                             properties:
                               notAfter:
@@ -541,7 +541,7 @@ spec:
                             - notBefore
                             - path
                             type: object
-                          maxItems: 2
+                          maxItems: 3
                           type: array
                         checkedTime:
                           description: When a pod last checked the node's backup directory.

@@ -185,10 +185,10 @@ public record BackupStatus(
               "Time, resourceVersion and digests of a later off-site Secret than the present one, if"
                   + " the node knows one. A restore brings an earlier Secret back.")
           @Nullable String newerSecret,
-      @Size(max = 2)
+      @Size(max = 3)
           @JsonPropertyDescription(
-              "The certificate and the CA in the node's /etc/kubernetes that expire first; absent"
-                  + " if they were not read.")
+              "The certificate and the CA in the node's /etc/kubernetes that expire first, and a"
+                  + " file that cannot be read, with empty times. Absent if none was read.")
           @Nullable List<CertificateFile> certificates) {}
 
   /** A certificate on a node. */

@@ -27,7 +27,9 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
     ETCD_CA("etcd CA on "),
     ETCD_CA_IN_SECRET("etcd CA in "),
     FILE("certificate "),
-    CA_FILE("CA ");
+    CA_FILE("CA "),
+    /** Its times mean nothing. */
+    UNREADABLE_FILE("file ");
 
     private final String title;
 
@@ -55,13 +57,18 @@ public record CertificateDate(Kind kind, String place, Instant notBefore, Instan
     return new CertificateDate(kind, path + " on " + node, from, until);
   }
 
+  public static CertificateDate unreadable(String path, String node) {
+    return new CertificateDate(
+        Kind.UNREADABLE_FILE, path + " on " + node, Instant.MAX, Instant.MAX);
+  }
+
   boolean isFileOf(String node) {
     return kind == Kind.FILE && place.endsWith(" on " + node);
   }
 
   /** Whether somebody should be renewing it now. The replacement of a CA takes months. */
   public boolean awaitsRenewal(Instant now) {
-    return due(now) && !kind.authority();
+    return kind == Kind.UNREADABLE_FILE || (due(now) && !kind.authority());
   }
 
   public boolean expired(Instant now) {

@@ -19,6 +19,9 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
     if (!due.isEmpty()) {
       return new ConditionResult(ConditionStatus.FALSE, reason(due), advice(due) + notChecked());
     }
+    if (unreadable().isPresent()) {
+      return ConditionResult.unknown(unreadable().get());
+    }
     if (!read.anyServed()) {
       return ConditionResult.unknown(
           "No API server has presented its certificate. " + notChecked());
@@ -42,7 +45,26 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
                 new ConditionResult(
                     ConditionStatus.FALSE,
                     due.getFirst().expired(now) ? EtcdReason.EXPIRED : EtcdReason.EXPIRING,
-                    advice(due).strip()));
+                    advice(due).strip()))
+        .or(
+            () ->
+                unreadable()
+                    .map(
+                        text ->
+                            new ConditionResult(
+                                ConditionStatus.UNKNOWN, EtcdReason.NOT_OBSERVED, text)));
+  }
+
+  /** Names a file that has no certificate in it. */
+  public Optional<String> unreadable() {
+    return read.dates().stream()
+        .filter(date -> date.kind() == Kind.UNREADABLE_FILE)
+        .findFirst()
+        .map(
+            date ->
+                ("The %s cannot be read as a certificate, so the program that needs it may not"
+                        + " start again. Run kubeadm certs check-expiration there, and put the file back.")
+                    .formatted(title(date)));
   }
 
   private List<CertificateDate> due() {
@@ -78,7 +100,9 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
     rows.add(List.of("CERTIFICATE", "VALID UNTIL", ""));
     for (CertificateDate date : read.dates()) {
       String state = date.expired(now) ? "EXPIRED" : date.due(now) ? "EXPIRES SOON" : "";
-      rows.add(List.of(title(date), date.notAfter().toString(), state));
+      String until =
+          date.kind() == Kind.UNREADABLE_FILE ? "not readable" : date.notAfter().toString();
+      rows.add(List.of(title(date), until, state));
     }
     return TextTable.of(rows) + notChecked() + "\n";
   }

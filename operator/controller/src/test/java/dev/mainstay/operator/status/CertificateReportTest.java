@@ -46,6 +46,16 @@ class CertificateReportTest {
   }
 
   @Test
+  void unreadableFileIsNeverValidAndHidesNoExpiry() {
+    var damaged = CertificateDate.unreadable("admin.conf", "cp-2");
+    var expiring = date(Kind.API_SERVER, "cp-1", 365, 3);
+
+    assertThat(report(List.of(GOOD, damaged)).line().truth()).isEqualTo(ConditionStatus.UNKNOWN);
+    assertThat(report(List.of(GOOD, damaged)).table()).containsPattern("cp-2 +not readable");
+    assertThat(report(List.of(expiring, damaged)).line().truth()).isEqualTo(ConditionStatus.FALSE);
+  }
+
+  @Test
   void expiringAuthorityDoesNotHideACertificate() {
     var dates =
         List.of(date(Kind.ETCD_CA, "cp-1", 3650, 50), date(Kind.API_SERVER, "cp-1", 365, 80));

@@ -185,7 +185,7 @@ public final class BackupRun {
         new LimitedBackups(pod.folders().backups()).any(),
         keys.digest(),
         newerStore,
-        order.stacked() ? NodeCertificates.read(pod.folders().kubernetes(), pod.log()) : null);
+        order.stacked() ? KubeadmCertificates.read(pod.folders().kubernetes()) : null);
   }
 
   private @Nullable BackupFailure seal(String name, Instant now) {

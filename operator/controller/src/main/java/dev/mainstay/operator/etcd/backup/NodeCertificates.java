@@ -8,7 +8,6 @@ import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ public final class NodeCertificates {
 
   static List<CertificateFile> forStatus(List<NodeCertificate> read) {
     return read.stream()
-        .limit(2)
+        .limit(3)
         .map(
             one ->
                 new CertificateFile(
@@ -38,14 +37,15 @@ public final class NodeCertificates {
   static Stream<CertificateDate> dates(NodeBackups node) {
     return Stream.ofNullable(node.certificates())
         .flatMap(List::stream)
-        .flatMap(file -> date(node.name(), file).stream());
+        .map(file -> date(node.name(), file));
   }
 
-  private static Optional<CertificateDate> date(String node, CertificateFile file) {
+  private static CertificateDate date(String node, CertificateFile file) {
     return Timestamps.parse(file.notBefore())
         .flatMap(
             from ->
                 Timestamps.parse(file.notAfter())
-                    .map(until -> CertificateDate.inFile(file.path(), node, from, until)));
+                    .map(until -> CertificateDate.inFile(file.path(), node, from, until)))
+        .orElseGet(() -> CertificateDate.unreadable(file.path(), node));
   }
 }

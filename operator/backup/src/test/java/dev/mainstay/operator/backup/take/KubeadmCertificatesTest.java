@@ -6,18 +6,16 @@ import dev.mainstay.operator.protocol.backup.NodeCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NodeCertificatesTest {
+class KubeadmCertificatesTest {
   private static final Path SAMPLES = Path.of("../controller/src/test/resources/etcd-tls");
 
-  private final List<String> log = new ArrayList<>();
   @TempDir Path node;
 
   @Test
@@ -27,15 +25,31 @@ class NodeCertificatesTest {
     write("pki/apiserver.old.crt", pem("expired"));
     write("pki/apiserver-etcd-client.crt", pem("expired").replace("\n", "\r\n"));
     write("pki/etcd/ca.crt", pem("expired") + pem("ca"));
-    write("pki/front-proxy-client.crt", "no certificate");
 
     // When, Then
-    assertThat(NodeCertificates.read(node, log::add))
+    assertThat(KubeadmCertificates.read(node))
         .map(one -> one.path() + " " + one.notAfter())
         .containsExactly(
             "/etc/kubernetes/pki/apiserver-etcd-client.crt 2026-11-20T20:55:14Z",
             "/etc/kubernetes/pki/etcd/ca.crt 2126-10-28T12:10:10Z");
-    assertThat(log).singleElement().asString().contains("front-proxy-client.crt");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "pki/front-proxy-client.crt, no certificate",
+    "pki/ca.crt, ''",
+    "scheduler.conf, ''",
+    "admin.conf, 'client-certificate-data: b2xk'"
+  })
+  void damagedFileIsNamedWithoutDates(String name, String text) throws IOException {
+    // Given
+    write("pki/apiserver.crt", pem("server"));
+    write(name, text);
+
+    // When, Then
+    assertThat(KubeadmCertificates.read(node))
+        .hasSize(2)
+        .endsWith(new NodeCertificate("/etc/kubernetes/" + name, "", ""));
   }
 
   @ParameterizedTest
@@ -53,10 +67,9 @@ class NodeCertificatesTest {
     write("pki/apiserver.crt", pem("server"));
 
     // When, Then
-    assertThat(NodeCertificates.read(node, log::add))
+    assertThat(KubeadmCertificates.read(node))
         .map(NodeCertificate::path)
         .containsExactly("/etc/kubernetes/scheduler.conf");
-    assertThat(log).isEmpty();
   }
 
   private static String pem(String name) throws IOException {
