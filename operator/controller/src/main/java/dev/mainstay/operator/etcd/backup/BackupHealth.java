@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.Backup;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
+import dev.mainstay.api.v1alpha1.MemberStatus;
 import dev.mainstay.api.v1alpha1.MemberStatus.Health;
 import dev.mainstay.api.v1alpha1.ProtectionStatus;
 import dev.mainstay.operator.status.ConditionResult;
@@ -64,6 +65,7 @@ public record BackupHealth(
             && plan.status().offsiteFailure() == null
             && Stream.ofNullable(before.members())
                 .flatMap(List::stream)
+                .filter(MemberStatus::voter)
                 .anyMatch(
                     member ->
                         member.health() != Health.Participating

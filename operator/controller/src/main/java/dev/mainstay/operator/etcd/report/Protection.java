@@ -83,13 +83,17 @@ public record Protection(ProtectionStatus status, @Nullable ConditionResult laps
               + Optional.ofNullable(after.protection())
                   .map(ProtectionStatus::backupsMessage)
                   .orElse(""));
-    } else if (had != null && had.offsite() != null && !asksForOffsite(topology)) {
+    } else if (had != null && hasUsedAStore(had) && !asksForOffsite(topology)) {
       ended.add("Backups are no longer copied off-site, because spec.backup.offsite was removed.");
     }
     if (before != null && isActive(before.drainGuard()) && !isActive(after.drainGuard())) {
       ended.add("The drain guard of this resource is off, so it holds no drain back.");
     }
     return ended;
+  }
+
+  private static boolean hasUsedAStore(BackupStatus status) {
+    return status.offsite() != null || status.offsiteFailure() != null;
   }
 
   private static boolean asksForOffsite(EtcdTopology topology) {

@@ -123,6 +123,14 @@ class ProtectionTest {
     assertThat(state()).startsWith("Off True");
   }
 
+  @Test
+  void storeThatIsRemovedBeforeItsFirstCopyGivesOneEvent() {
+    cluster.pods.sendFailure = new BackupFailure(BackupFailure.Cause.OFFSITE_FAILED, "403.");
+    cluster.withStore("bucket").minutes(2).spec = null;
+    assertThat(cluster.minutes(3).lastWarning).contains("no longer copied off-site");
+    assertThat(cluster.warnings).containsOnlyOnce("ProtectionTurnedOff");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "Guarded, , , True",
@@ -160,6 +168,22 @@ class ProtectionTest {
     // When, Then
     var _ = certificateFor(Duration.ofDays(365));
     assertThat(cluster.minutes(6).condition("CertificatesValid")).doesNotStartWith("False");
+  }
+
+  @Test
+  void fileThatCannotBeReadIsNotValidUntilItIsPutBack() {
+    // Given
+    String path = "/etc/kubernetes/scheduler.conf";
+    cluster.pods.certificates.put("cp-1", List.of(new NodeCertificate(path, "", "")));
+
+    // When, Then
+    assertThat(cluster.minutes(3).condition("CertificatesValid"))
+        .startsWith("Unknown")
+        .contains(path + " on cp-1 cannot be read");
+
+    // When, Then
+    var _ = certificateFor(Duration.ofDays(365));
+    assertThat(cluster.minutes(6).condition("CertificatesValid")).doesNotContain(path);
   }
 
   private String certificateFor(Duration life) {
