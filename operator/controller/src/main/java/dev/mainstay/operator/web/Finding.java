@@ -25,6 +25,12 @@ public record Finding(
     return new Finding(mark, text, plan.subList(0, end), plan.subList(end, plan.size()));
   }
 
+  /** The same, for an effect whose cause has a step already. */
+  Finding asEffect() {
+    return new Finding(
+        mark, text, List.of(), Stream.concat(steps.stream(), further.stream()).toList());
+  }
+
   static Finding of(Mark mark, String text, String... advice) {
     return new Finding(
         mark, text, Stream.of(advice).map(one -> new RecoveryStep(one, "")).toList());

@@ -7,6 +7,7 @@ import dev.mainstay.operator.web.StatusView.Mark;
 import dev.mainstay.operator.web.StatusView.Node;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Everything on a page that is not well, with causes before their effects. Pure. */
 final class Findings {
@@ -35,6 +36,10 @@ final class Findings {
       etcd.add(new EtcdFindings(report, name, page.certificates().layout(), page.now()));
     }
     etcd.forEach(one -> found.addAll(one.ofQuorum()));
+    // etcd's step for a dead node covers all that is missing with it.
+    Predicate<Node> dead =
+        node -> node.role().mark() == Mark.UNKNOWN && node.etcd().mark() == Mark.BAD;
+    boolean anyDead = nodes.stream().anyMatch(dead);
     page.endpoints()
         .forEach(endpoint -> EndpointFindings.of(endpoint, page.now()).forEach(found::add));
     if (found.stream().noneMatch(finding -> finding.text().equals(EndpointFindings.NO_API))) {
@@ -45,20 +50,25 @@ final class Findings {
       }
       nodes.stream()
           .filter(node -> isOfAnEndpoint(node, page))
-          .flatMap(EndpointFindings::of)
+          .flatMap(
+              node -> EndpointFindings.of(node).map(one -> dead.test(node) ? one.asEffect() : one))
           .forEach(found::add);
     }
     if (page.components().truth() == ConditionStatus.FALSE) {
-      found.add(
+      var down =
           Finding.of(
               Mark.WARNING,
               "A scheduler or controller manager is down.",
-              page.components().message()));
+              page.components().message());
+      found.add(anyDead ? down.asEffect() : down);
     }
     if (certificates.truth() == ConditionStatus.FALSE
         && certificates.reason() != EndpointReason.CERTIFICATE_EXPIRED) {
       found.add(Finding.of(Mark.WARNING, "Certificates expire soon.", certificates.message()));
     }
+    page.certificates()
+        .unreadable()
+        .ifPresent(text -> found.add(Finding.of(Mark.WARNING, "A certificate is damaged.", text)));
     etcd.forEach(one -> found.addAll(one.ofProtections()));
     page.pools().rows().stream()
         .filter(row -> row.holders() != null && !row.good())

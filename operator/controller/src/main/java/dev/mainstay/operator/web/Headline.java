@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param also the other findings, the worst first
  * @param steps the safest first
- * @param further the other steps of all plans, which most readers do not need
+ * @param further the other steps of all findings, which most readers do not need
  */
 public record Headline(
     Mark mark,
@@ -44,9 +44,6 @@ public record Headline(
         sorted.stream().skip(1).map(Finding::text).toList(),
         next,
         sorted.stream()
-            .filter(
-                finding ->
-                    finding.equals(worst) || finding.steps().size() + finding.further().size() > 1)
             .flatMap(finding -> Stream.concat(finding.steps().stream(), finding.further().stream()))
             .filter(step -> !next.contains(step))
             .distinct()

@@ -168,10 +168,50 @@ class HeadlineTest {
         Headline.of(
             List.of(
                 Finding.withPlan(Mark.WARNING, "Not finished.", plan),
+                Finding.of(Mark.WARNING, "Backups fail.", "Free the disk."),
                 Finding.of(Mark.BAD, "No API server is up.", "Read its log.")));
 
     // Then
     assertThat(top.steps()).map(RecoveryStep::text).containsExactly("Read its log.");
-    assertThat(top.further()).isEqualTo(plan);
+    assertThat(top.further())
+        .map(RecoveryStep::text)
+        .containsExactly("Start.", "Rejoin.", "Free the disk.");
+  }
+
+  @Test
+  void nodeThatLosesPacketsRecommendsNoRecovery() {
+    // Given
+    var plan = new RecoveryPlan(null, null, null, null, List.of("Rebuild.\nrecover rebuild --yes"));
+    var own = new EndpointReport.Node("cp-3", null, null, "It reaches no peer.", null, List.of());
+
+    // When
+    Headline top = headline(own, lostQuorum().withAdvice(null, plan));
+
+    // Then
+    assertThat(top.verdict()).startsWith("This node loses packets");
+    assertThat(top.steps()).singleElement().asString().contains("follow no recovery plan");
+  }
+
+  @Test
+  void deadNodeHasOneNextStep() {
+    // Given
+    var prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0)).rounds(5);
+    prober.sim.become(Fate.UP, Fate.DOWN, Fate.UP);
+    var backups = new ProtectionStatus("Off", null, null, null, true);
+    var silent = new EndpointReport.Node("cp-2", null, null, null, null, List.of());
+
+    // When
+    Headline top = headline(silent, prober.rounds(15).status().withProtection(backups));
+
+    // Then
+    assertThat(top.also()).contains("cp-2 does not report.");
+    assertThat(top.steps()).singleElement().asString().contains("Check that cp-2 is switched on");
+  }
+
+  private static Headline headline(EndpointReport.Node node, EtcdTopologyStatus status) {
+    var endpoint = new EndpointReport("main", List.of(), List.of(node), List.of());
+    return StatusView.of(
+            PageSamples.of(List.of(endpoint), reports(status), PoolPage.EMPTY, Instant.EPOCH))
+        .headline();
   }
 }

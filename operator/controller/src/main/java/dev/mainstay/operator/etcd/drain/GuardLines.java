@@ -23,8 +23,8 @@ public final class GuardLines {
           "%s got the permit at %s (%s).".formatted(permit.node(), permit.since(), permit.step()));
     }
     for (Waiting drain : status.waiting()) {
-      lines.add(
-          "%s has waited since %s: %s".formatted(drain.node(), drain.since(), drain.message()));
+      String why = status.message().contains(drain.message()) ? "." : ": " + drain.message();
+      lines.add("%s has waited since %s%s".formatted(drain.node(), drain.since(), why));
     }
     return List.copyOf(lines);
   }
