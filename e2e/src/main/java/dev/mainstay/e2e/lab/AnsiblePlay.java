@@ -18,6 +18,9 @@ public final class AnsiblePlay implements AutoCloseable {
   private static final String REBOOT = "ansible.builtin.reboot:\n    become: true";
   private static final String LAB_REBOOT =
       "ansible.builtin.shell: f=/tmp/reboot-{{ inventory_hostname }}; touch $f; while [ -e $f ]; do sleep 1; done";
+  private static final String READ_NAME = "openssl x509 .*\\.pem( .*\\n) +become: true";
+  private static final String LAB_READ_NAME =
+      "echo CN=system:node:{{ inventory_hostname }}$1    become: false";
   private static final String RUN =
       "K8S_AUTH_KUBECONFIG=/kubeconfig ansible-playbook -v -c local -i /hosts /play.yaml </dev/null >/log 2>&1";
 
@@ -36,7 +39,7 @@ public final class AnsiblePlay implements AutoCloseable {
             "/kubeconfig",
             cluster.kubeconfig(server),
             "/play.yaml",
-            play.replace(REBOOT, LAB_REBOOT),
+            play.replace(REBOOT, LAB_REBOOT).replaceFirst(READ_NAME, LAB_READ_NAME),
             "/hosts",
             hosts.stream()
                 .map(LabNode::name)

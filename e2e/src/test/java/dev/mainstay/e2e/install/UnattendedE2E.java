@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -47,6 +48,9 @@ class UnattendedE2E {
   private static final Duration LONG = Duration.ofMinutes(8);
   private static final String CNI = "/etc/cni/net.d";
   private static final String HIDDEN_CNI = "/root/net.d";
+
+  private static final String TOKEN = "manual.0123456789abcdef";
+  private static final String KEY = "ab".repeat(32);
 
   private static KubeadmCluster cluster;
   private static Mainstay mainstay;
@@ -102,6 +106,12 @@ class UnattendedE2E {
     mainstay.awaitSettled(3, 1, LONG);
     mainstay.awaitEtcd("there is a backup", LONG, status -> status.at("/backup/last").has("node"));
     assertThat(readiness()).containsExactly("False", "False", "False", "False");
+    assertThat(tokenExpiries())
+        .isNotEmpty()
+        .allMatch(Instant.now().plus(Duration.ofHours(2))::isAfter);
+    run(
+        cluster.nodes().getFirst(),
+        "export KUBECONFIG=/etc/kubernetes/admin.conf\n" + clusterApiCheck());
   }
 
   @Test
@@ -167,6 +177,25 @@ class UnattendedE2E {
             .formatted(CNI, HIDDEN_CNI));
   }
 
+  private static List<Instant> tokenExpiries() {
+    String template = "go-template={{range .items}}{{.data.expiration | base64decode}} {{end}}";
+    String type = "--field-selector=type=bootstrap.kubernetes.io/token";
+    return Stream.of(
+            cluster
+                .kubectl("-n", "kube-system", "get", "secrets", type, "-o", template)
+                .orThrow("kubectl get")
+                .strip()
+                .split(" ", -1))
+        .map(Instant::parse)
+        .toList();
+  }
+
+  private static String clusterApiCheck() {
+    String page = Checkout.read("docs/automation.md");
+    int start = page.indexOf("# Check that Mainstay has the address\n");
+    return page.substring(start, page.indexOf("```", start));
+  }
+
   private static List<String> readiness() {
     String path = "jsonpath={.items[*].status.conditions[?(@.type==\"Ready\")].status}";
     return List.of(
@@ -184,12 +213,17 @@ class UnattendedE2E {
         .asText()
         .replace("172.30.0.100", cluster.virtualIp(0))
         .replace("MANIFESTS", "/root")
-        .replace("TOKEN", "manual.0123456789abcdef")
-        .replace("CERTIFICATE_KEY", "ab".repeat(32));
+        .replace("TOKEN", TOKEN)
+        .replace("CERTIFICATE_KEY", KEY);
   }
 
   private static void run(LabNode node, String script) {
-    attempt(node, script).orThrow("the commands on " + node.name());
+    ExecResult result = attempt(node, script);
+    result.orThrow("the commands on " + node.name());
+    // cloud-init copies all output to the console.
+    assertThat(result.stdout() + result.stderr())
+        .doesNotContain(KEY)
+        .doesNotContainPattern("\\b[a-z0-9]{6}\\.[a-z0-9]{16}\\b");
   }
 
   private static ExecResult attempt(LabNode node, String script) {
