@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
@@ -34,13 +35,27 @@ public final class ColdStart {
 
   /** Includes nodes that do not report now, because those are the ones that will have to boot. */
   static ConditionResult of(EndpointFacts snapshot) {
-    if (snapshot.cluster().layout().rancher()) {
-      return new ConditionResult(
-          ConditionStatus.TRUE,
-          EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
-          "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.");
-    }
-    return of(snapshot, snapshot.view().kubeletServers());
+    return snapshot.cluster().layout().rancher()
+        ? ofRancher(snapshot.nodes().values())
+        : of(snapshot, snapshot.view().kubeletServers());
+  }
+
+  static ConditionResult ofRancher(Collection<Node> servers) {
+    List<String> withoutEtcd =
+        servers.stream()
+            .filter(node -> !node.labels().containsKey(Labels.ETCD))
+            .map(Node::name)
+            .sorted()
+            .toList();
+    return withoutEtcd.isEmpty()
+        ? new ConditionResult(
+            ConditionStatus.TRUE,
+            EndpointReason.KUBELETS_BYPASS_VIRTUAL_IP,
+            "k3s and RKE2 connect the kubelet of a server to that server itself, on loopback.")
+        : ConditionResult.unknown(
+            ("No etcd runs on %s. If other servers have etcd, check that the setting server: in"
+                    + " config.yaml there names one of them, and no virtual IP: it is needed at every start.")
+                .formatted(String.join(", ", withoutEtcd)));
   }
 
   /**

@@ -8,9 +8,13 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts.NamedServer;
 import dev.mainstay.operator.endpoint.gate.AddressConflicts;
+import dev.mainstay.operator.kube.Labels;
+import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.Layout;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,13 +35,27 @@ class LayoutTextsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"K3S, TRUE", "RKE2, TRUE", "KUBEADM, UNKNOWN", "OTHER, UNKNOWN"})
-  void coldStartNeedsNoKubeletConfOnK3sAndRke2(Layout layout, ConditionStatus truth) {
+  @CsvSource({
+    "K3S, No etcd runs on",
+    "RKE2, No etcd runs on",
+    "KUBEADM, kubelet.conf",
+    "OTHER, kubelet.conf"
+  })
+  void coldStartIsUnknownWithTheDistributionsCause(Layout layout, String cause) {
     // When
     EndpointFacts seen = cluster.layout(layout).node("cp-1", ip("192.0.2.11"), false).build();
 
     // Then
-    assertThat(ColdStart.of(seen).truth()).isEqualTo(truth);
+    assertThat(ColdStart.of(seen).truth()).isEqualTo(ConditionStatus.UNKNOWN);
+    assertThat(ColdStart.of(seen).message()).contains(cause);
+  }
+
+  @Test
+  void serversOfK3sWithEtcdNeedNoKubeletConf() {
+    var labels = Map.of(Labels.ETCD, "true");
+    var server = new Node("cp-1", labels, List.of(), List.of(), List.of(), false, true, false);
+
+    assertThat(ColdStart.ofRancher(List.of(server)).truth()).isEqualTo(ConditionStatus.TRUE);
   }
 
   @ParameterizedTest
