@@ -43,7 +43,12 @@ public final class StatusWriter {
   }
 
   private <P extends CustomResource<?, ?>> P send(KubernetesClient client, P carrier) {
+    fit((CustomResource<?, ?>) carrier);
     return crd.write(carrier, sent -> client.resource(sent).subresource("status").patch(PATCH));
+  }
+
+  private static <S> void fit(CustomResource<?, S> carrier) {
+    carrier.setStatus(StatusLimits.fit(carrier.getStatus()));
   }
 
   /**

@@ -1,10 +1,14 @@
 package dev.mainstay.operator.status;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** Shortens text that is too long for the place where it is shown. */
+/** Limits and cleans text for the place where it is shown. No character is cut in half. */
 public final class Excerpt {
-  private static final String DOTS = "...";
+  public static final String DOTS = "...";
+
+  /** Control characters, and halves of characters, which the API server would store as "?". */
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}&&[^\\n\\t]]");
 
   private Excerpt() {}
 
@@ -15,7 +19,30 @@ public final class Excerpt {
 
   /** At most {@code max} characters; a shortened text ends with {@code mark}. */
   public static String cut(String text, int max, String mark) {
-    return text.length() <= max ? text : text.substring(0, max - mark.length()) + mark;
+    return text.length() <= max ? text : head(text, max - mark.length()) + mark;
+  }
+
+  /** The same without anything that a terminal would act on, but with the ends of lines. */
+  public static String printable(String text, int max, String mark) {
+    return cut(UNPRINTABLE.matcher(text).replaceAll(" "), max, mark);
+  }
+
+  /** The same in one line, for text that a user has typed. */
+  public static String line(String text, int max, String mark) {
+    return cut(
+        UNPRINTABLE.matcher(text).replaceAll(" ").replace('\n', ' ').replace('\t', ' ').strip(),
+        max,
+        mark);
+  }
+
+  /** A user's text, for a message. */
+  public static String quoted(String text) {
+    return "'" + line(text, 100, DOTS) + "'";
+  }
+
+  private static String head(String text, int max) {
+    return text.substring(
+        0, max > 0 && Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
   }
 
   /** The first words, in at most {@code max} characters; a shortened text ends with dots. */
@@ -25,7 +52,7 @@ public final class Excerpt {
     }
     int room = max - DOTS.length() - 1;
     int end = text.lastIndexOf(' ', room);
-    return text.substring(0, end > 0 ? end : room).stripTrailing() + " " + DOTS;
+    return head(text, end > 0 ? end : room).stripTrailing() + " " + DOTS;
   }
 
   /**

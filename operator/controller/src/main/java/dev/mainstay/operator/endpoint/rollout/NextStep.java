@@ -13,6 +13,7 @@ import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Reason;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -184,6 +185,7 @@ public final class NextStep {
 
   private Optional<String> asked() {
     return Optional.ofNullable(Labels.annotation(snapshot.endpoint(), Labels.SWITCHOVER))
+        .map(node -> Excerpt.line(node, 253, Excerpt.DOTS))
         .filter(node -> !node.isEmpty());
   }
 

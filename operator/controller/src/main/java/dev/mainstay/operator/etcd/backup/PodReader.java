@@ -145,7 +145,8 @@ public record PodReader(ObjectMapper json) {
         List<String> log =
             Objects.requireNonNullElse(end.getMessage(), "")
                 .lines()
-                .filter(line -> !line.startsWith(JVM_NOTE))
+                .filter(line -> !line.startsWith(JVM_NOTE) && !line.isBlank())
+                .map(line -> line.matches(".*[.:!?]\\s*") ? line : line + ".")
                 .toList();
         return Optional.of(
             "the container %s exited with status %d (%s). %s"

@@ -3,9 +3,9 @@ package dev.mainstay.operator.pool.assign;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.pool.plan.AddressMistakes;
 import dev.mainstay.operator.pool.plan.Pool;
-import dev.mainstay.operator.pool.plan.Problem;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.status.Excerpt;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +68,7 @@ public record AddressRequest(
 
     @Override
     public String toString() {
-      return name + " " + Problem.quoted(value);
+      return name + " " + Excerpt.quoted(value);
     }
   }
 

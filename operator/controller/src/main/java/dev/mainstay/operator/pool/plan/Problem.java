@@ -2,7 +2,6 @@ package dev.mainstay.operator.pool.plan;
 
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.PoolReason;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -27,10 +26,5 @@ public record Problem(PoolReason reason, String message) {
     String first =
         items.stream().limit(NAMED).map(String::valueOf).collect(Collectors.joining(", "));
     return items.size() > NAMED ? "%s and %d more".formatted(first, items.size() - NAMED) : first;
-  }
-
-  /** A user's text, for a message. */
-  public static String quoted(String text) {
-    return "'" + Excerpt.cut(text.replaceAll("\\p{Cntrl}", " "), 100, "...") + "'";
   }
 }

@@ -3,6 +3,7 @@ package dev.mainstay.operator.pool.plan;
 import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
+import dev.mainstay.operator.status.Excerpt;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,7 +17,7 @@ public record Ranges(AddressSet addresses, Optional<String> mistake) {
       if (entry.mistake.isPresent()) {
         return wrong(
             "spec.addresses[%d] %s %s"
-                .formatted(i, Problem.quoted(entries.get(i)), entry.mistake.get()));
+                .formatted(i, Excerpt.quoted(entries.get(i)), entry.mistake.get()));
       }
       all = all.plus(entry.addresses);
     }

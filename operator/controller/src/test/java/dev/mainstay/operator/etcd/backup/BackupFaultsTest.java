@@ -305,4 +305,17 @@ class BackupFaultsTest {
     assertThat(cluster.minutes(1).condition("BackupCurrent")).startsWith(start).contains(advice);
     assertThat(cluster.pods.created).isEmpty();
   }
+
+  @Test
+  void requestThatIsCutInsideACharacterGivesOneBackup() {
+    // Given
+    cluster.minutes(3).pods.created.clear();
+
+    // When
+    cluster.request = "a".repeat(252) + "😀";
+
+    // Then
+    assertThat(cluster.minutes(3).pods.backups()).hasSize(1);
+    assertThat(cluster.status().request()).isEqualTo("a".repeat(252));
+  }
 }

@@ -129,7 +129,7 @@ final class BackupRound {
 
   private @Nullable String request() {
     String request = Labels.annotation(topology, Labels.BACKUP);
-    return request == null ? null : Excerpt.cut(request, 253);
+    return request == null ? null : Excerpt.line(request, 253, "");
   }
 
   /** {@code recorded}: whether the status has the pod's backup already, and perhaps later ones. */
