@@ -546,7 +546,7 @@ spec:
                           maxItems: 16
                           type: array
                         outage:
-                          description: "outageMillis with its unit, for the output of kubectl get."
+                          description: "outageMillis with its unit, for kubectl get; with >= after a partial failure."
                           maxLength: 16
                           type: string
                         outageMillis:
@@ -606,7 +606,7 @@ spec:
                         maxItems: 16
                         type: array
                       outage:
-                        description: "outageMillis with its unit, for the output of kubectl get."
+                        description: "outageMillis with its unit, for kubectl get; with >= after a partial failure."
                         maxLength: 16
                         type: string
                       outageMillis:

@@ -221,7 +221,8 @@ public record ControlPlaneEndpointStatus(
                   + " as seen by a replica on neither node.")
           @Nullable Integer outageMillis,
       @Size(max = 16)
-          @JsonPropertyDescription("outageMillis with its unit, for the output of kubectl get.")
+          @JsonPropertyDescription(
+              "outageMillis with its unit, for kubectl get; with >= after a partial failure.")
           @Nullable String outage,
       @Required @JsonPropertyDescription("A failover is unplanned, a switchover is planned.")
           Kind kind,

@@ -56,7 +56,8 @@ public final class FailoverHistory {
       Collection<Transition> seen,
       Instant now,
       Function<Transition, Cause> cause) {
-    List<Failover> history = new ArrayList<>(entries(previous));
+    List<Failover> stored = entries(previous);
+    List<Failover> history = new ArrayList<>(stored);
     long total = previous == null || previous.total() == null ? 0 : previous.total();
     Instant since =
         previous == null || previous.since() == null
@@ -67,7 +68,7 @@ public final class FailoverHistory {
       Transition first = move.getFirst();
       int known = indexOf(history, first);
       if (known < 0) {
-        if (tooOld(history, first) || seenLate(history, move)) {
+        if (tooOld(stored, first) || seenLate(history, move)) {
           continue;
         }
         history.addFirst(entry(move, cause.apply(first)));
@@ -180,10 +181,15 @@ public final class FailoverHistory {
 
   /**
    * Whether the history may already have dropped this move because it was full. Replicas may still
-   * report it.
+   * report it, each with a time of its own, and the cut may fall between addresses that moved
+   * together. A move that follows a kept one of its address was not dropped.
    */
   private static boolean tooOld(List<Failover> history, Transition t) {
-    return history.size() >= MAX && t.at().isBefore(Instant.parse(history.getLast().at()));
+    return history.size() >= MAX
+        && !t.at().isAfter(Instant.parse(history.getLast().at()).plus(SAME))
+        && history.stream()
+            .filter(f -> f.address().equals(t.address().toString()))
+            .noneMatch(f -> Instant.parse(f.at()).isBefore(t.at()));
   }
 
   /**
@@ -218,11 +224,20 @@ public final class FailoverHistory {
         first.to(),
         first.at().truncatedTo(ChronoUnit.MILLIS).toString(),
         outage,
-        outage == null ? NOT_MEASURED : outage + "ms",
+        outageText(outage, cause.text()),
         cause.kind(),
         cause.text(),
         observers(List.of(), move),
         null);
+  }
+
+  private static String outageText(@Nullable Integer millis, String cause) {
+    return millis == null ? NOT_MEASURED : (isLowerBound(cause) ? ">=" : "") + millis + "ms";
+  }
+
+  /** After a partial failure, the small probes may have passed while requests did not. */
+  public static boolean isLowerBound(String cause) {
+    return cause.contains(PartialFailures.CAUSE);
   }
 
   private static Failover completed(Failover old, List<Transition> move) {
@@ -236,7 +251,7 @@ public final class FailoverHistory {
         old.to(),
         old.at(),
         measured,
-        measured == null ? NOT_MEASURED : measured + "ms",
+        outageText(measured, old.cause()),
         old.kind(),
         old.cause(),
         observers(old.observers() == null ? List.of() : old.observers(), move),

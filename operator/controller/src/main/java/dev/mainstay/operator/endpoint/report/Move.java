@@ -128,7 +128,10 @@ public record Move(
 
   /** The outage for people, such as "250 ms" or "2 min 43 s". */
   public Optional<String> outage() {
-    return Optional.ofNullable(outageMillis).map(Duration::ofMillis).map(Timestamps::span);
+    return Optional.ofNullable(outageMillis)
+        .map(Duration::ofMillis)
+        .map(Timestamps::span)
+        .map(span -> FailoverHistory.isLowerBound(what) ? "at least " + span : span);
   }
 
   /** The same with this cause after its kind. */

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailoverHistoryTest {
   private static final Instant T0 = Instant.parse("2026-11-21T10:00:00Z");
@@ -224,5 +225,44 @@ class FailoverHistoryTest {
     assertThat(byB.total()).isEqualTo(1);
     assertThat(byB.last().outageMillis()).isEqualTo(300);
     assertThat(byC).isEqualTo(byB);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void eachMoveOfManyAddressesCountsOnce(int seed) {
+    var random = new Random(seed);
+    List<Transition> seen = new ArrayList<>();
+    FailoverStatus status = null;
+    Instant at = T0;
+    for (int failover = 1; failover <= 9; failover++) {
+      // When
+      at = at.plusSeconds(2L + random.nextInt(seed * 4));
+      for (int host = 101; host <= 108; host++) {
+        for (String observer : List.of("n0", "n1", "n2")) {
+          Instant noticed = at.plusNanos(random.nextInt(80_000_000));
+          String from = "n" + (failover - 1) % 3;
+          seen.add(
+              new Transition(
+                  ip("192.0.2." + host), from, "n" + failover % 3, noticed, 90, 1, observer));
+        }
+      }
+      for (int reconcile = 0; reconcile < 3; reconcile++) {
+        status = merge(status, at.plusSeconds(4), seen.toArray(Transition[]::new));
+      }
+
+      // Then
+      assertThat(status.total()).isEqualTo(8L * failover);
+    }
+  }
+
+  @Test
+  void outageAfterAPartialFailureIsALowerBound() {
+    var cause = new FailoverHistory.Cause(Kind.Failover, PartialFailures.CAUSE);
+    var seen = List.of(move("a", "b", 0, 120, "c"));
+
+    FailoverStatus status = FailoverHistory.merge(null, seen, LATER, _ -> cause);
+
+    assertThat(status.last().outage()).isEqualTo(">=120ms");
+    assertThat(FailoverHistory.merge(status, seen, LATER, _ -> cause)).isEqualTo(status);
   }
 }
