@@ -83,6 +83,9 @@ public final class EndpointFactsReader {
     /** Nodes that have left, according to the API server. */
     private final Stopwatch<String> leaving;
 
+    /** Pods whose Node is deleted and whose machine is silent, by uid. */
+    private final Set<String> dead = new HashSet<>();
+
     /** Virtual IPs that no node has or could take. */
     private final Stopwatch<IpAddress> idle;
 
@@ -166,7 +169,9 @@ public final class EndpointFactsReader {
         .daemonSets
         .list(d -> labelled(d, name))
         .forEach(d -> Component.of(d).ifPresent(c -> daemonSets.put(c, d)));
-    List<Pod> pods = sources.pods().filter(p -> labelled(p, name)).toList();
+    List<Pod> pods =
+        departures.withoutPodsOfDeadNodes(
+            sources.pods().filter(p -> labelled(p, name)).toList(), memory.dead);
     Map<String, ConfigMap> configMaps = new TreeMap<>();
     sources
         .configMaps

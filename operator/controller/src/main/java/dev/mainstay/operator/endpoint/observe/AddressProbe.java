@@ -48,7 +48,7 @@ public final class AddressProbe {
   private final Connection connection;
   private final Supplier<List<String>> arpTable;
 
-  AddressProbe() {
+  public AddressProbe() {
     this(AddressProbe::connect, AddressProbe::arpTable);
   }
 
@@ -98,6 +98,16 @@ public final class AddressProbe {
       }
     }
     return found;
+  }
+
+  /** Whether a host neither accepts nor refuses a connection. Blocks for at most four seconds. */
+  public boolean isSilent(IpAddress address, int port) {
+    try {
+      connection.attempt(address, port);
+      return false;
+    } catch (IOException e) {
+      return !isRefusal(e.getMessage());
+    }
   }
 
   private boolean answers(IpAddress address, int port) {

@@ -83,12 +83,21 @@ public final class SwitchoverSteps {
     }
     return new Wait(
         EndpointReason.SWITCHING_OVER,
-        "Virtual IP %s moves from %s to %s (%s)."
+        "Virtual IP %s moves from %s to %s (%s).%s"
             .formatted(
                 String.join(", ", run.addresses()),
                 String.join(", ", run.from()),
                 run.to(),
-                run.cause()));
+                run.cause(),
+                refusal(s, run.to())));
+  }
+
+  private static String refusal(RolloutState s, String target) {
+    return Optional.ofNullable(s.nodes().get(target))
+        .map(RolloutState.Node::refused)
+        .filter(why -> !why.isEmpty())
+        .map(why -> " %s refuses its configuration for that: %s".formatted(target, why))
+        .orElse("");
   }
 
   /**
