@@ -81,7 +81,7 @@ RUN for name in mainstay-check mainstay-renew; do \
     done \
  && gcc -std=gnu23 -O2 -Wall -Wextra -Werror -static -s -o /usr/local/bin/mainstay-copy-programs /src/mainstay-copy-programs.c \
  && gcc -std=gnu23 -O2 -Wall -Wextra -Werror -shared -fPIC -s -o /usr/local/lib/mainstay-keepalived.so \
-      /src/mainstay-send-buffer.c /src/mainstay-deprecate.c /src/mainstay-inotify.c /src/repeat.c /src/announce.c \
+      /src/vrrp-sockets.c /src/die-together.c /src/mainstay-deprecate.c /src/mainstay-inotify.c /src/repeat.c /src/announce.c \
  && code=0; mainstay-check 1 || code=$?; [ "$code" -eq 1 ]
 
 # The AOT caches halve the CPU time of a start. They fit only the JVM, options and jars that made them, so they are

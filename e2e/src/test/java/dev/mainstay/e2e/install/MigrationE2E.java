@@ -96,7 +96,6 @@ class MigrationE2E {
     // Most readers come from the refusal of the sample, which has another port and router ID.
     cluster.apply(mainstay.endpointSample());
     var _ = mainstay.awaitEndpoint("the sample is refused", LONG, MigrationE2E::isRefused);
-    Waiting.sleep(Duration.ofSeconds(11)); // resources within 10 s count as applied together
     main.run(first, IN, "Try a free address");
     assertThat(mainstay.endpoint()).as("after the trial").matches(MigrationE2E::isRefused);
     main.run(first, IN, "Write the resources");

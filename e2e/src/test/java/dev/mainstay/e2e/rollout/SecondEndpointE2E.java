@@ -17,6 +17,8 @@ import dev.mainstay.e2e.lab.Stranger;
 import dev.mainstay.e2e.lab.Waiting;
 import dev.mainstay.e2e.support.SharedCluster;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -203,6 +205,37 @@ class SecondEndpointE2E {
 
     // And then
     awaitReady();
+  }
+
+  /** The operator's node still knows the hardware address of the last holder. */
+  @Test
+  void addressThatIsRemovedAndAddedAgainIsNotInUse() {
+    // Given
+    String address = cluster.virtualIp(2);
+    String one = "{\"address\":\"%s\"}".formatted(cluster.virtualIp(1));
+    String both = "{\"virtualIPs\":[%s,{\"address\":\"%s\"}]}".formatted(one, address);
+    applyTwoAddresses();
+    awaitPreferredNodes();
+    mainstay.change(NAME, "{\"virtualIPs\":[%s]}".formatted(one));
+    Waiting.until(
+        "no node has " + address,
+        LONG,
+        LOOK,
+        () -> cluster.kernelHolders(address, cluster.nodes()).isEmpty());
+    Waiting.sleep(Duration.ofSeconds(3));
+    List<String> reasons = new ArrayList<>();
+
+    // When
+    mainstay.change(NAME, both);
+
+    // Then
+    awaitStatus(
+        address + " is served again",
+        s -> {
+          s.conditions().forEach(condition -> reasons.add(condition.reason()));
+          return cluster.kernelHolders(address, cluster.nodes()).size() == 1;
+        });
+    assertThat(reasons).isNotEmpty().doesNotContain("AddressInUse");
   }
 
   /** The message names the commands that add the address to the certificate. */

@@ -2,6 +2,7 @@ package dev.mainstay.operator.agent;
 
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.addresses.Adoption;
+import dev.mainstay.operator.agent.addresses.FormerAddresses;
 import dev.mainstay.operator.agent.addresses.Reannouncement;
 import dev.mainstay.operator.agent.addresses.Takeover;
 import dev.mainstay.operator.agent.addresses.UnawarePeerWatch;
@@ -68,6 +69,7 @@ public final class Agent {
   private final InotifyShortage inotify;
   private final AddressGuard addresses;
   private final LastResort lastResort = new LastResort();
+  private final FormerAddresses former = new FormerAddresses();
   private final KeepalivedShutdown shutdown = new KeepalivedShutdown();
   private final KubeVipWatchdog kubeVip = new KubeVipWatchdog();
   private final Reannouncement reannouncement = new Reannouncement();
@@ -190,7 +192,8 @@ public final class Agent {
                 .filter(machine.files()::isSourceLost)
                 .isEmpty(),
         others -> kubeVip.next(snapshot, machine.label(), others),
-        others -> lastResort.next(snapshot, others));
+        others -> lastResort.next(snapshot, others),
+        others -> former.next(snapshot, others));
   }
 
   private void watchSources(NodeSnapshot snapshot) {

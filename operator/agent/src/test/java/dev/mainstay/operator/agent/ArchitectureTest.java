@@ -29,7 +29,7 @@ class ArchitectureTest {
       List.of(
           """
           Action AddressSelection NodeSnapshot Keepalived VrrpState Link InterfaceAddress NatChain
-          HolderEvidence OrphanedAddresses LastResort
+          HolderEvidence OrphanedAddresses LastResort FormerAddresses
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
           KubeVipWatchdog SourceLoss RedirectTable NatConflicts ReportBuilder AgentConfig

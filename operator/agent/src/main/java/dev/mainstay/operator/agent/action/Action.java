@@ -26,6 +26,9 @@ public sealed interface Action {
   /** Removes a lent address from lo. It may be gone already. */
   record Return(IpAddress address) implements Action {}
 
+  /** Removes the entry of an address from the kernel's table of neighbours. */
+  record ForgetNeighbour(Vip vip) implements Action {}
+
   /** Moves a lent address from lo to its interface, where it stays as an ordinary address. */
   record Settle(Vip vip) implements Action {}
 

@@ -34,6 +34,10 @@ public record ActionExecutor(AgentContext machine) {
       }
       case Action.Return back ->
           machine.node().run("ip", "addr", "del", host(back.address()), "dev", "lo");
+      case Action.ForgetNeighbour(Vip vip) ->
+          machine
+              .node()
+              .run("ip", "neigh", "flush", "to", vip.address().toString(), "dev", vip.nic());
       case Action.Settle(Vip vip) -> {
         if (add("add", vip.address().hostPrefix(), vip.nic(), List.of())) {
           ip("del", host(vip.address()), "lo", List.of());

@@ -85,6 +85,6 @@ public interface HostSystem {
   /** TCP ports on which programs of this node listen. */
   List<Integer> listening();
 
-  /** Whether any program of this node speaks VRRP. */
+  /** Whether a program of this node speaks VRRP, and is no keepalived of Mainstay. */
   boolean speaksVrrp();
 }

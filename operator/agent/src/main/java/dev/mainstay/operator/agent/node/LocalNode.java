@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /** The node on which this process runs. */
@@ -203,15 +202,6 @@ public final class LocalNode implements HostSystem {
 
   @Override
   public boolean speaksVrrp() {
-    var found = new AtomicBoolean();
-    for (String file : List.of("/proc/net/raw", "/proc/net/raw6")) {
-      ProcNet.read(
-          Path.of(file),
-          line -> {
-            found.compareAndSet(false, ProcNet.speaksVrrp(line));
-            return !found.get();
-          });
-    }
-    return found.get();
+    return ProcNet.hasForeignVrrp(Path.of("/proc/net"));
   }
 }

@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -21,6 +23,9 @@ public final class ProcNet {
 
   /** IP protocol number of VRRP. For raw sockets the kernel shows it in place of the port. */
   private static final int VRRP = 112;
+
+  /** The column with a socket's inode. */
+  private static final int INODE = 9;
 
   /**
    * About one line. To fill a larger buffer, the kernel searches its whole table of connections,
@@ -63,9 +68,32 @@ public final class ProcNet {
     return words.length > 3 && words[3].equals(LISTENS) ? port(words) : OptionalInt.empty();
   }
 
-  /** Whether a line of {@code /proc/net/raw} is a socket for VRRP. */
-  public static boolean speaksVrrp(String line) {
-    return port(line.strip().split(" +", 5)).equals(OptionalInt.of(VRRP));
+  /**
+   * Whether a program has a socket for VRRP that no keepalived of Mainstay has marked; see
+   * vrrp-sockets.c. {@code net}: the folder of the lists.
+   */
+  static boolean hasForeignVrrp(Path net) {
+    Set<String> marks = new HashSet<>();
+    for (String list : List.of("raw", "raw6")) {
+      read(
+          net.resolve(list),
+          line -> {
+            String[] words = line.strip().split(" +", -1);
+            if (words.length > INODE && port(words).equals(OptionalInt.of(VRRP))) {
+              marks.add("@mainstay-vrrp-" + words[INODE]);
+            }
+            return true;
+          });
+    }
+    if (!marks.isEmpty()) {
+      read(
+          net.resolve("unix"),
+          line -> {
+            marks.remove(line.substring(line.lastIndexOf(' ') + 1));
+            return !marks.isEmpty();
+          });
+    }
+    return !marks.isEmpty();
   }
 
   /** Ports for the report, in ascending order. */

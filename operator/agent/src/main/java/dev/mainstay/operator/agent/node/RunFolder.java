@@ -245,11 +245,12 @@ public final class RunFolder {
     return track(folder.resolve("demoted-" + source), demoted);
   }
 
-  /** Raises a holder's priority, or ends that. keepalived empties the file when it stands by. */
+  /**
+   * Raises a holder's priority, or ends that. keepalived empties the file when it stands by, and it
+   * is filled again at once, so that the next raise needs no room.
+   */
   public void raise(IpAddress address, boolean raised) throws IOException {
-    if (raised != isRaised(address)) {
-      var _ = track(folder.resolve("raised-" + address), raised);
-    }
+    var _ = track(folder.resolve("raised-" + address), raised);
   }
 
   public boolean isRaised(IpAddress address) {

@@ -85,7 +85,7 @@ final class Demotions {
             machine.files().raise(address, raised);
           } catch (IOException e) {
             // Only a raise needs room, and demotions must go on without one.
-            problems.report("cannot raise the priority for %s: %s".formatted(address, e));
+            problems.report("cannot raise the priority of a holder: " + e.getMessage());
           }
         });
   }

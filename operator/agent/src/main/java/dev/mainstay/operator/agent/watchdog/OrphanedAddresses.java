@@ -9,11 +9,14 @@ import dev.mainstay.operator.agent.action.Action.Renew;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
+import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -31,7 +34,11 @@ final class OrphanedAddresses {
 
   private static final int RENEW_MILLIS = 4000;
 
+  /** A keepalived that is told to stop removes its addresses, and ends about a second later. */
+  private static final int STOPPING_MILLIS = 5000;
+
   private final Renew renewal;
+  private final Map<Vip, Long> heldAt = new HashMap<>();
   private final Set<Vip> orphans = new HashSet<>();
   private long renewAt;
 
@@ -58,9 +65,20 @@ final class OrphanedAddresses {
     }
     // Before keepalived's first start, Adoption looks after the addresses.
     boolean hasRun = snapshot.keepalived().vrrp().pid() > 0;
-    allowed.stream()
-        .filter(vip -> failing && snapshot.has(vip) && (hasRun || snapshot.state(vip).holds()))
-        .forEach(orphans::add);
+    heldAt.keySet().retainAll(allowed);
+    heldAt.values().removeIf(at -> snapshot.hasPassed(STOPPING_MILLIS, at));
+    for (Vip vip : allowed) {
+      VrrpState state = snapshot.state(vip);
+      if (state.waits() || state.name().equals("FAULT")) {
+        heldAt.remove(vip);
+      } else if (!failing && state.holds() && snapshot.has(vip)) {
+        heldAt.put(vip, snapshot.millis());
+      }
+      if (failing
+          && (heldAt.remove(vip) != null || (snapshot.has(vip) && (hasRun || state.holds())))) {
+        orphans.add(vip);
+      }
+    }
     return actions;
   }
 

@@ -2,10 +2,16 @@ package dev.mainstay.operator.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The kernel's lists of sockets. */
 class ProcNetTest {
@@ -32,10 +38,23 @@ class ProcNetTest {
   }
 
   /** Raw sockets have their protocol number in place of the port; VRRP is 112. */
-  @Test
-  void findsProgramThatSpeaksVrrp() {
-    assertThat(ProcNet.speaksVrrp(" 112: 00000000:0070 00000000:0000 07" + REST)).isTrue();
-    assertThat(ProcNet.speaksVrrp("   1: 00000000:0001 00000000:0000 07" + REST)).isFalse();
-    assertThat(ProcNet.speaksVrrp("  sl  local_address rem_address   st tx_queue")).isFalse();
+  @ParameterizedTest
+  @CsvSource({
+    "0070, @mainstay-vrrp-1234, false",
+    "0070, @mainstay-vrrp-12345, true",
+    "0070, /run/keepalived, true",
+    "0001, /run/keepalived, false"
+  })
+  void vrrpIsForeignUnlessItsSocketIsMarked(
+      String protocol, String unixSocket, boolean foreign, @TempDir Path net) throws IOException {
+    // Given
+    Files.writeString(
+        net.resolve("raw"), "sl\n 112: 00000000:" + protocol + " 00000000:0000 07" + REST + "\n");
+    Files.writeString(
+        net.resolve("unix"),
+        "Num\n0000: 00000002 00000000 00000000 0001 01 77 " + unixSocket + "\n");
+
+    // When, Then
+    assertThat(ProcNet.hasForeignVrrp(net)).isEqualTo(foreign);
   }
 }

@@ -108,6 +108,23 @@ class AddressGuardTest {
     assertThat(holder.node.addresses()).contains(HELD);
   }
 
+  @ParameterizedTest
+  @CsvSource({"STOP, , true", "STOP, a, false", "BACKUP, , false"})
+  void addressThatKeepalivedRemovedAtItsEndReturnsUnlessItWasHandedOver(
+      String state, String other, boolean returns) throws IOException {
+    var holder = new Holder("b", 'S');
+    String[] others = other == null ? new String[0] : new String[] {other};
+    holder.run(1000);
+    holder.state = state;
+    holder.node.run("ip", "addr", "del", "192.0.2.100/32", "dev", "eth0");
+    holder.run(1000, others);
+    holder.process = 'Z';
+
+    holder.run(1000, others);
+
+    assertThat(holder.node.addresses().contains(HELD)).isEqualTo(returns);
+  }
+
   @Test
   void addressOutlastsTheStartOfKeepalived() throws IOException {
     var holder = new Holder("b", 'Z');

@@ -247,10 +247,7 @@ public final class EndpointFactsReader {
             nodes,
             view,
             cluster.kubeVip()::holder,
-            FormerOwners.isAwaited(written.values()),
-            (numbers.slots().others().isEmpty() && pools.configs().isEmpty())
-                || (served.isEmpty()
-                    && FormerOwners.cameFirst(name, daemonSets.get(Component.VIP), allConfigMaps))),
+            FormerOwners.isAwaited(written.values())),
         found,
         probes.observer().drains().current());
   }

@@ -1,17 +1,11 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
-import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -40,9 +34,6 @@ public record FormerOwners(
   /** By default every kube-vip listens on this port, whether it holds the address or not. */
   public static final int KUBE_VIP_PORT = 2112;
 
-  /** Resources that are applied together must not take each other's VRRP for a stranger's. */
-  private static final Duration HEAD_START = Duration.ofSeconds(10);
-
   public static final FormerOwners NONE = new FormerOwners(Map.of(), null, Set.of(), Set.of());
 
   public FormerOwners {
@@ -58,16 +49,13 @@ public record FormerOwners(
    * @param selected nodes by name
    * @param kubeVip the node that kube-vip has elected; asked only if an address may be kube-vip's
    * @param awaited whether a keepalived waits for kube-vip to stop
-   * @param alone whether any other VRRP on the nodes counts as a stranger's: this is the only
-   *     endpoint, or it {@link #cameFirst}
    */
   public static FormerOwners of(
       Collection<IpAddress> addresses,
       Map<String, Node> selected,
       EndpointView view,
       Supplier<Optional<String>> kubeVip,
-      boolean awaited,
-      boolean alone) {
+      boolean awaited) {
     Map<String, NodeReport> reports = reports(selected, view);
     Set<IpAddress> unheld = unheld(addresses, reports.values());
     Map<IpAddress, Map<String, String>> owners = new TreeMap<>();
@@ -84,7 +72,7 @@ public record FormerOwners(
                             .computeIfAbsent(address, a -> new TreeMap<>())
                             .put(node, Objects.requireNonNullElse(nic.mac(), "")));
           }
-          if (alone && report.speaksVrrp() && report.vrrp().isEmpty()) {
+          if (report.speaksVrrp()) {
             strangers.add(node);
           }
         });
@@ -101,29 +89,6 @@ public record FormerOwners(
         .filter(node -> node.runsHostPods() && !reports.containsKey(node.name()))
         .forEach(node -> silent.add(node.name()));
     return new FormerOwners(owners, holder, strangers, silent);
-  }
-
-  /**
-   * Whether the endpoint's agents were created well before every other endpoint and pool. If it
-   * still serves nothing, it was refused before Mainstay spoke VRRP on the nodes, and a later
-   * resource must not end that refusal.
-   */
-  public static boolean cameFirst(
-      String endpoint, @Nullable DaemonSet agents, Collection<ConfigMap> configMaps) {
-    return agents != null
-        && configMaps.stream()
-            .filter(map -> belongsToAnother(endpoint, map.getMetadata().getLabels()))
-            .allMatch(map -> created(map).isAfter(created(agents).plus(HEAD_START)));
-  }
-
-  private static boolean belongsToAnother(String endpoint, Map<String, String> labels) {
-    return labels.containsKey(Labels.POOL)
-        || !endpoint.equals(labels.getOrDefault(Labels.ENDPOINT, endpoint));
-  }
-
-  private static Instant created(HasMetadata object) {
-    String time = object.getMetadata().getCreationTimestamp();
-    return time == null ? Instant.EPOCH : Instant.parse(time);
   }
 
   /** Virtual IPs that no keepalived of Mainstay holds. */

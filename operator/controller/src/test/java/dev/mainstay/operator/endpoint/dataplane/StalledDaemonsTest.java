@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real keepalived or HAProxy stands still, with a virtual IP of each family. */
 @Tag("whole")
@@ -47,6 +49,28 @@ class StalledDaemonsTest extends ImageTestBase {
         """;
 
     assertThat(run(script)).containsExactly("cp-1");
+  }
+
+  /** The other nodes have no keepalived, as in the kubelet's back-off. */
+  @ParameterizedTest
+  @ValueSource(strings = {"KILL", "TERM"})
+  void lastHolderKeepsTheAddressWhenOnlyTheParentOfKeepalivedEnds(String signal)
+      throws IOException {
+    String script =
+        """
+        BACK_OFF=60
+        agents
+        tell cp-1
+        await "states $V6" 'MASTER NONE NONE'
+        sleep 2
+        kill -%s "$(</run/cp-1/keepalived.pid)"
+        await 'ip -n cp-1 -o addr show dev lo | grep -c -F -e $V4/ -e $V6/' 2
+        holders $V4; holders $V6
+        grep -c 'now STOP' /run/cp-1/agent.log || true
+        """
+            .formatted(signal);
+
+    assertThat(run(script)).containsExactly("cp-1", "cp-1", signal.equals("KILL") ? "0" : "2");
   }
 
   @Test

@@ -11,9 +11,6 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -58,39 +55,10 @@ class FormerOwnersTest {
             nodes,
             view,
             () -> Optional.of(leader).filter(node -> !node.isEmpty()),
-            false,
-            true);
+            false);
 
     // Then
     String names = owners.of(VIP).isEmpty() ? "nobody" : String.join(" ", owners.of(VIP));
     assertThat(names + " " + (owners.kubeVip() != null)).isEqualTo(found);
-  }
-
-  /** Columns: the label of another ConfigMap, its age against the agents of main, the result. */
-  @ParameterizedTest
-  @CsvSource({
-    "mainstay.dev/endpoint, trial, 60, true",
-    "mainstay.dev/endpoint, trial, 10, false",
-    "mainstay.dev/endpoint, trial, -60, false",
-    "mainstay.dev/endpoint, main, -60, true",
-    "mainstay.dev/pool, main, 60, true",
-    "mainstay.dev/pool, main, -60, false",
-    "app.kubernetes.io/name, mainstay, -60, true",
-  })
-  void laterResourceDoesNotHideAForeignKeepalived(
-      String label, String owner, int secondsLater, boolean first) {
-    // Given
-    Instant began = Instant.parse("2027-01-01T12:00:00Z");
-    var agents = new DaemonSet();
-    agents.setMetadata(new ObjectMetaBuilder().withCreationTimestamp(began.toString()).build());
-    var other = new ConfigMap();
-    other.setMetadata(
-        new ObjectMetaBuilder()
-            .withLabels(Map.of(label, owner))
-            .withCreationTimestamp(began.plusSeconds(secondsLater).toString())
-            .build());
-
-    // When, then
-    assertThat(FormerOwners.cameFirst("main", agents, List.of(other))).isEqualTo(first);
   }
 }

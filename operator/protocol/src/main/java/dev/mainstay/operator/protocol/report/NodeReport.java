@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * fields are ignored and missing lists are empty, because agent and operator are not upgraded at
  * the same time.
  *
- * @param speaksVrrp whether any program on the node does, including programs that do not belong to
- *     Mainstay
+ * @param speaksVrrp whether a program on the node does that is no keepalived of Mainstay
  * @param woken by virtual IP, how many clients the node woke when it got the address the last time
  * @param alsoAnswering by virtual IP that the node has and sends probes for, the hardware addresses
  *     of other machines that keep answering them
