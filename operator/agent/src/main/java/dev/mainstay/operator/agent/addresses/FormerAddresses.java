@@ -4,9 +4,9 @@ import dev.mainstay.operator.agent.action.Action;
 import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Function;
 
 /**
@@ -18,7 +18,13 @@ public final class FormerAddresses {
   /** The holder's configuration changes last. After this time, somebody has kept the address. */
   private static final int WATCHED_MILLIS = 60_000;
 
-  private final Map<Vip, Long> configuredAt = new HashMap<>();
+  /** The holder answers the probes of all nodes, and ARP inspection limits it to 15 a second. */
+  private static final int PAUSE_MILLIS = 1000;
+
+  /** Only the first one is probed. */
+  private final SequencedMap<Vip, Long> configuredAt = new LinkedHashMap<>();
+
+  private long probeAt;
 
   public List<Action> next(NodeSnapshot snapshot, Function<Vip, Verdict> others) {
     List<Vip> configured = snapshot.active().vips();
@@ -26,12 +32,28 @@ public final class FormerAddresses {
     configuredAt
         .keySet()
         .removeIf(old -> configured.stream().anyMatch(vip -> vip.address().equals(old.address())));
-    List<Vip> vacant =
-        configuredAt.keySet().stream().filter(vip -> others.apply(vip) == Verdict.VACANT).toList();
-    vacant.forEach(configuredAt::remove);
+    List<Action> actions =
+        configuredAt.isEmpty() || snapshot.millis() < probeAt ? List.of() : probe(snapshot, others);
     configured.stream()
         .filter(vip -> !vip.routed())
         .forEach(vip -> configuredAt.put(vip, snapshot.millis()));
-    return vacant.stream().<Action>map(Action.ForgetNeighbour::new).toList();
+    return actions;
+  }
+
+  private List<Action> probe(NodeSnapshot snapshot, Function<Vip, Verdict> others) {
+    var first = configuredAt.firstEntry();
+    Vip vip = first.getKey();
+    return switch (others.apply(vip)) {
+      case UNKNOWN -> List.of();
+      case TAKEN -> {
+        configuredAt.putLast(vip, first.getValue());
+        probeAt = snapshot.millis() + PAUSE_MILLIS;
+        yield List.of();
+      }
+      case VACANT -> {
+        configuredAt.remove(vip);
+        yield List.of(new Action.ForgetNeighbour(vip));
+      }
+    };
   }
 }

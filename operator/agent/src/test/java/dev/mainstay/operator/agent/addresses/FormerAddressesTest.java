@@ -16,6 +16,7 @@ class FormerAddressesTest {
   void neighbourIsForgottenOnceWhenTheLastHolderHasRemovedTheAddress() {
     assertThat(former.next(at(0).observe(), _ -> Verdict.VACANT)).isEmpty();
     assertThat(without(1000, Verdict.TAKEN)).isEmpty();
+    assertThat(without(1900, Verdict.VACANT)).as("during the pause").isEmpty();
     assertThat(without(2000, Verdict.VACANT)).containsExactly(new Action.ForgetNeighbour(VIP));
     assertThat(without(3000, Verdict.VACANT)).isEmpty();
   }

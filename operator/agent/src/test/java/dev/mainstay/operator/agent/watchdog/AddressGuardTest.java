@@ -109,7 +109,7 @@ class AddressGuardTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STOP, , true", "STOP, a, false", "BACKUP, , false"})
+  @CsvSource({"STOP, , true", "INIT, , true", "STOP, a, false", "BACKUP, , false"})
   void addressThatKeepalivedRemovedAtItsEndReturnsUnlessItWasHandedOver(
       String state, String other, boolean returns) throws IOException {
     var holder = new Holder("b", 'S');
