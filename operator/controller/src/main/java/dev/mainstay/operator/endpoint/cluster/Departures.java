@@ -70,7 +70,12 @@ public final class Departures {
    * @param dead uids of the pods that were left out before, so that each machine is asked once
    */
   List<Pod> withoutPodsOfDeadNodes(List<Pod> pods, Set<String> dead) {
-    dead.retainAll(pods.stream().map(Departures::uid).toList());
+    // A kubelet that returns registers its Node again, and keeps the pods.
+    dead.retainAll(
+        pods.stream()
+            .filter(pod -> !cluster.has(String.valueOf(pod.getSpec().getNodeName())))
+            .map(Departures::uid)
+            .toList());
     pods.stream()
         .filter(pod -> pod.getSpec().getNodeName() != null && !dead.contains(uid(pod)))
         .collect(Collectors.groupingBy(pod -> pod.getSpec().getNodeName()))

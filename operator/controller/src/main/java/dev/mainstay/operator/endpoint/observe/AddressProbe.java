@@ -4,9 +4,11 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
 import java.net.NetworkInterface;
+import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,7 +108,7 @@ public final class AddressProbe {
       connection.attempt(address, port);
       return false;
     } catch (IOException e) {
-      return !isRefusal(e.getMessage());
+      return e instanceof SocketTimeoutException || e instanceof NoRouteToHostException;
     }
   }
 

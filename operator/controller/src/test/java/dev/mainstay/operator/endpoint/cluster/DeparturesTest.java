@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,16 @@ class DeparturesTest {
         assertThat(departures.withoutPodsOfDeadNodes(pods, dead)).isEqualTo(pods.subList(0, 2));
       }
       assertThat(asked).containsExactlyInAnyOrder("192.0.2.2", "192.0.2.2", "192.0.2.3");
+
+      // When it registers again
+      client
+          .resource(
+              new NodeBuilder().withNewMetadata().withName("deleted-and-off").endMetadata().build())
+          .create();
+      nodes.start().get(30, TimeUnit.SECONDS);
+
+      // Then
+      assertThat(departures.withoutPodsOfDeadNodes(pods, dead)).isEqualTo(pods);
     }
   }
 
