@@ -36,7 +36,7 @@ public record KubeEventRecorder(KubernetesClient client, String reporter, Clock 
 
   private void write(String type, HasMetadata on, Reason reason, String message) {
     String now = Timestamps.format(clock.instant());
-    String cut = Excerpt.printable(message, MAX_MESSAGE, "");
+    String cut = Excerpt.cut(message, MAX_MESSAGE);
     LOG.atInfo()
         .addKeyValue("kind", on.getKind())
         .addKeyValue("name", on.getMetadata().getName())

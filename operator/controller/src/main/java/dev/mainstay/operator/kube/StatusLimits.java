@@ -39,7 +39,7 @@ final class StatusLimits {
     Size size = type.getAnnotation(Size.class);
     return switch (value) {
       case String text when size != null ->
-          Excerpt.printable(text, (int) Math.min(size.max(), Integer.MAX_VALUE), "");
+          Excerpt.cut(text, (int) Math.min(size.max(), Integer.MAX_VALUE));
       case List<?> items when type instanceof AnnotatedParameterizedType list ->
           items.stream().map(item -> fit(item, list.getAnnotatedActualTypeArguments()[0])).toList();
       case Record part -> fit(part);

@@ -41,7 +41,7 @@ public final class ConditionSet {
             type.text(),
             truth.text(),
             reason.text(),
-            Excerpt.printable(message, MAX_MESSAGE, ""),
+            Excerpt.cut(message, MAX_MESSAGE),
             generation,
             since));
     return this;

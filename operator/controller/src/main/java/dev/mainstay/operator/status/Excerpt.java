@@ -17,22 +17,18 @@ public final class Excerpt {
     return cut(text, max, "");
   }
 
-  /** At most {@code max} characters; a shortened text ends with {@code mark}. */
+  /**
+   * At most {@code max} characters, of which none controls a terminal; a shortened text ends with
+   * {@code mark}.
+   */
   public static String cut(String text, int max, String mark) {
-    return text.length() <= max ? text : head(text, max - mark.length()) + mark;
-  }
-
-  /** The same without anything that a terminal would act on, but with the ends of lines. */
-  public static String printable(String text, int max, String mark) {
-    return cut(UNPRINTABLE.matcher(text).replaceAll(" "), max, mark);
+    String clean = UNPRINTABLE.matcher(text).replaceAll(" ");
+    return clean.length() <= max ? clean : head(clean, max - mark.length()) + mark;
   }
 
   /** The same in one line, for text that a user has typed. */
   public static String line(String text, int max, String mark) {
-    return cut(
-        UNPRINTABLE.matcher(text).replaceAll(" ").replace('\n', ' ').replace('\t', ' ').strip(),
-        max,
-        mark);
+    return cut(cut(text, Integer.MAX_VALUE).replaceAll("[\\n\\t]", " ").strip(), max, mark);
   }
 
   /** A user's text, for a message. */
