@@ -1,5 +1,5 @@
 {{/*
-What the operator may do for backups, as JSON. After helm upgrade --reuse-values the defaults are missing.
+What the operator may do for backups, as JSON.
 The kubelet would replace $(NODE_NAME) in it by the node of the operator, so each dollar is doubled.
 */}}
 {{- define "mainstay.backup" -}}

@@ -147,13 +147,13 @@ spec:
         - {name: MAINSTAY_STATE_DIR, value: /var/lib/mainstay}
         - {name: MAINSTAY_ETCD_CERT_DIR, value: /run/mainstay/etcd}
         - {name: MAINSTAY_ETCD_SECRETS_DIR, value: /run/mainstay/etcd-secrets}
-        {{- if (.Values.backup).enabled }}
+        {{- if .Values.backup.enabled }}
         - {name: MAINSTAY_BACKUP, value: {{ include "mainstay.backup" . | quote }}}
         {{- end }}
-        {{- if (.Values.maintenance).enabled }}
+        {{- if .Values.maintenance.enabled }}
         - {name: MAINSTAY_MAINTENANCE, value: "true"}
         {{- end }}
-        {{- if (.Values.addressPools).enabled }}
+        {{- if .Values.addressPools.enabled }}
         - {name: MAINSTAY_ADDRESS_POOLS, value: {{ if .Values.addressPools.servicesWithoutClass }}all{{ else }}class{{ end }}}
         {{- end }}
         - {name: MAINSTAY_LOG_LEVEL, value: {{ $operator.logLevel }}}

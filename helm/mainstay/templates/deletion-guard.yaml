@@ -1,4 +1,4 @@
-{{- $on := (.Values.deletionGuard).enabled }}
+{{- $on := .Values.deletionGuard.enabled }}
 {{- $namespace := .Release.Namespace | default "default" }}
 {{- /* Helm refuses to install over an object that another release has left, so each has its own name. */}}
 {{- $name := printf "mainstay-deletion-guard.%s.%s" $namespace .Release.Name }}

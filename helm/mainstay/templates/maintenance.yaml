@@ -1,4 +1,4 @@
-{{- if (.Values.maintenance).enabled }}
+{{- if .Values.maintenance.enabled }}
 # It owns the drain guard's budgets, and they own its pods. So Kubernetes frees all drains when the chart
 # is removed, rolled back, or upgraded with this value off. The operator's DaemonSet would outlive the last two.
 apiVersion: v1

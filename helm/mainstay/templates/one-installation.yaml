@@ -7,6 +7,11 @@
 {{- fail (printf "Mainstay is installed in namespace %s already, and a cluster can have only one. Use that one, with helm upgrade --namespace %s. After helm uninstall alone, its CRDs and virtual IPs stay; docs/leave.md removes it completely." .namespace .namespace) }}
 {{- end }}
 {{- end }}
+{{- /* commonLabels can replace the label, so a value that is no version passes. */}}
+{{- $version := dig "metadata" "labels" "app.kubernetes.io/version" "" (lookup "apps/v1" "DaemonSet" .Release.Namespace "mainstay-operator" | default dict) }}
+{{- if regexMatch "^0[.][1-5][.][0-9]+$" $version }}
+{{- fail (printf "Mainstay %s is installed. Upgrade to 0.6.0 first, and wait until its endpoints are Ready; see docs/upgrade.md." $version) }}
+{{- end }}
 {{- end }}
 # Argo CD and "helm template" do not look at the cluster. So the API server refuses to give the rights of
 # the operator to one in another namespace.

@@ -37,7 +37,7 @@ rules:
 - apiGroups: [mainstay.dev]
   resources: [addresspools/status]
   verbs: [patch]
-{{- if (.Values.addressPools).enabled }}
+{{- if .Values.addressPools.enabled }}
 # Patch: the finalizer that keeps a pool while Services have its addresses.
 - apiGroups: [mainstay.dev]
   resources: [addresspools]

@@ -24,7 +24,7 @@ rules:
 - apiGroups: [""]
   resources: [pods]
   verbs: [create]
-{{- if (.Values.maintenance).enabled }}
+{{- if .Values.maintenance.enabled }}
 # The drain guard's budgets, one for each control-plane node.
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
@@ -43,7 +43,7 @@ rules:
   resources: [secrets]
   resourceNames: [mainstay-status-digests]
   verbs: [get, patch]
-{{- if and (.Values.backup).enabled (.Values.backup).secrets }}
+{{- if and .Values.backup.enabled .Values.backup.secrets }}
 # Whether a restore has rolled back the Secret of an off-site store. The backup pods mount it anyway.
 - apiGroups: [""]
   resources: [secrets]
@@ -80,7 +80,7 @@ rules:
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list]
-{{- if (.Values.kubernetesService).enabled }}
+{{- if .Values.kubernetesService.enabled }}
 # spec.kubernetesService: where the Service leads. The names also limit create, because the operator
 # creates by server-side apply.
 - apiGroups: [""]
@@ -126,7 +126,7 @@ rules:
   resources: [leases]
   resourceNames: [plndr-cp-lock]
   verbs: [get]
-{{- if (.Values.backup).enabled }}
+{{- if .Values.backup.enabled }}
 # The image of etcd's static pod, whose programs take the backup. Its name depends on the node.
 - apiGroups: [""]
   resources: [pods]

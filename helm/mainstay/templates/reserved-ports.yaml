@@ -1,6 +1,6 @@
 {{- /* helm rollback fails at a kept object that the present revision lacks. */}}
 {{- $kept := and (.Capabilities.APIVersions.Has "mainstay.dev/v1alpha1") (lookup "admissionregistration.k8s.io/v1" "ValidatingAdmissionPolicy" "" "mainstay-reserved-ports") }}
-{{- if or (.Values.addressPools).enabled $kept }}
+{{- if or .Values.addressPools.enabled $kept }}
 # A Service may use the virtual IP of a ControlPlaneEndpoint. kube-proxy would take a port away from the
 # control plane before the operator could react, so the API server refuses the edit. The Services keep their
 # addresses when the chart is removed, and so this policy stays too.

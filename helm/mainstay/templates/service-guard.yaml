@@ -1,4 +1,4 @@
-{{- if (.Values.serviceGuard).enabled }}
+{{- if .Values.serviceGuard.enabled }}
 {{- $maxAddresses := 256 }}
 {{- $maxLength := 64 }}
 {{- $maxPorts := 1024 }}

@@ -30,12 +30,6 @@ class ChartAddressPoolsTest {
         .isEqualTo(expected);
   }
 
-  /** {@code helm upgrade --reuse-values} of an older release has no such values. */
-  @Test
-  void missingValuesMeanOff() {
-    assertThat(Chart.render(Map.of("addressPools", "null"))).isEqualTo(Chart.render(Map.of()));
-  }
-
   @Test
   void noPolicyLooksAtServicesByDefault() {
     assertThat(reservedPorts(Map.of())).isEmpty();

@@ -1,6 +1,7 @@
 package dev.mainstay.e2e.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -22,14 +23,11 @@ class ChartMaintenanceTest {
     assertThat(owner.path("annotations").has("helm.sh/resource-policy")).isFalse();
   }
 
-  /** {@code helm upgrade --reuse-values} of an older release has no such value. */
   @Test
-  void missingValueMeansOff() {
-    // When
-    List<JsonNode> objects = Chart.render(Map.of("maintenance", "null"));
-
-    // Then
-    assertThat(objects).isEqualTo(Chart.render(Map.of("maintenance.enabled", false)));
-    assertThat(objects.toString()).doesNotContain("MAINSTAY_MAINTENANCE", "mainstay-maintenance");
+  void optOutLeavesNothingAndAnEmptySectionIsRefused() {
+    assertThat(Chart.render(Map.of("maintenance.enabled", false)).toString())
+        .doesNotContain("MAINSTAY_MAINTENANCE", "mainstay-maintenance");
+    assertThatThrownBy(() -> Chart.render(Map.of("maintenance", "null")))
+        .hasMessageContaining("missing property 'maintenance'");
   }
 }

@@ -113,9 +113,8 @@ class ChartOperatorTest {
         .containsExactly("/host/etc/ssl/etcd/ssl", "/run/mainstay/etcd");
   }
 
-  /** Like an upgrade with --reuse-values, which knows only the values of the old chart. */
   @Test
-  void missingNewerValuesMeanTheirDefaults() {
+  void emptyValuesMeanTheirDefaults() {
     // Given
     Map<String, Object> values =
         Map.of(

@@ -15,7 +15,7 @@ class ChartServiceGuardTest {
   @Test
   void bothGuardsAreOnByDefault() {
     assertThat(guard(Map.of())).hasSize(4);
-    assertThat(guard(Map.of("serviceGuard", "null"))).isEmpty();
+    assertThat(guard(Map.of("serviceGuard.enabled", false))).isEmpty();
   }
 
   @Test
