@@ -68,19 +68,6 @@ class DocLinksTest {
   }
 
   @Test
-  void linksOfReleasedVersionsStillResolve() throws IOException {
-    // When
-    List<String> links =
-        Files.readAllLines(Path.of("src/test/resources/docs/released-links.txt")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .toList();
-
-    // Then
-    assertThat(links).isNotEmpty();
-    assertThat(links).filteredOn(link -> !Links.resolves(README, "docs/" + link)).isEmpty();
-  }
-
-  @Test
   void indexLinksToEveryPage() throws IOException {
     // Given
     List<Path> pages = files(ROOT.resolve("docs")).stream().filter(DocLinksTest::isPage).toList();

@@ -58,7 +58,7 @@ public final class RecoveryFileProblems {
     List<String> failing = names(nodes, known, node -> !node.cause().isEmpty());
     if (!failing.isEmpty()) {
       String text =
-          "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-file-on-each-node."
+          "The recovery file is not written on %s. %s reports: %s. See docs/recovery.md#the-recovery-file."
               .formatted(
                   String.join(", ", failing),
                   failing.getFirst(),

@@ -171,7 +171,7 @@ public final class NoSpaceRecoveryPlanner {
         cure.in(
             Phase.FAILED,
             ("NOSPACE recovery failed and will not be retried: %s%s. %s, and follow the steps on"
-                    + " the status page. See docs/full-database.md#the-cure-has-failed.")
+                    + " the status page. See docs/full-database.md#troubleshoot-a-failed-recovery.")
                 .formatted(what, cure.error().isEmpty() ? "" : " (" + cure.error() + ")", remedy)));
   }
 }
