@@ -100,7 +100,6 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private final EndpointDependencies dependencies;
   private final Reporter reporter;
   private final Remover remover;
-  private final StatusWriter statuses = new StatusWriter();
   private final Applier applier;
   private final DataPlane dataPlane;
   private final PodDryRuns dryRuns;
@@ -229,14 +228,13 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       return UpdateControl.noUpdate();
     }
     EndpointState state = state(endpoint);
-    EndpointFacts snapshot =
-        Objects.requireNonNull(gatherer).gather(statuses.complete(endpoint), state.gather());
+    EndpointFacts snapshot = Objects.requireNonNull(gatherer).gather(endpoint, state.gather());
     if (!endpoint.getSpec().paused()) {
       nudgeLateNodes(snapshot, state);
       annotations.check(endpoint);
     }
     if (endpoint.isMarkedForDeletion()) {
-      return statuses.writeIfRequested(removeDataPlane(snapshot, state), endpoint, context);
+      return StatusWriter.writeIfRequested(removeDataPlane(snapshot, state), endpoint, context);
     }
     // Also while paused: without the finalizer a deletion would leave the data plane behind.
     remover.updateFinalizer(endpoint);
@@ -263,7 +261,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
     Duration pause =
         Remover.hasRightFinalizer(endpoint) ? outcome.pause(snapshot) : StatusWriter.AFTER_CONFLICT;
     long millis = Math.min(pause.toMillis(), update.getScheduleDelay().orElse(Long.MAX_VALUE));
-    return statuses.writeIfRequested(update.rescheduleAfter(millis), endpoint, context);
+    return StatusWriter.writeIfRequested(update.rescheduleAfter(millis), endpoint, context);
   }
 
   /** An endpoint that was recreated under the same name gets an empty state. */

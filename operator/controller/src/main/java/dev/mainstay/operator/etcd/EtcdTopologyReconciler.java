@@ -86,7 +86,6 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
   private final UnknownAnnotations annotations;
   private final Clock clock;
   private final Pace pace;
-  private final StatusWriter statuses = new StatusWriter();
   private final Map<String, Warning> failedSteps = new ConcurrentHashMap<>();
 
   /**
@@ -130,8 +129,7 @@ public final class EtcdTopologyReconciler implements Reconciler<EtcdTopology> {
     if (!topology.getSpec().paused()) {
       annotations.check(topology);
     }
-    return reconcile(
-        statuses.complete(topology), carrier -> statuses.write(topology, carrier, context));
+    return reconcile(topology, carrier -> StatusWriter.write(topology, carrier, context));
   }
 
   /**

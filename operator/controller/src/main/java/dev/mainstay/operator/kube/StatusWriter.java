@@ -17,7 +17,7 @@ import java.util.Optional;
 /**
  * Writes the status of a resource, and puts the result into the cache. Otherwise the next reconcile
  * may read the old status and act on it a second time. An {@link UpdateControl} would not tell the
- * reconciler of a conflict, or of fields that an outdated CRD has dropped.
+ * reconciler of a conflict.
  */
 public final class StatusWriter {
   /** When to reconcile again after a conflict. */
@@ -30,21 +30,12 @@ public final class StatusWriter {
           .withForce(true)
           .build();
 
-  private final OutdatedCrd crd = new OutdatedCrd();
-
-  /** The resource with all of the status that this writer has sent, also if its CRD is outdated. */
-  public <P extends CustomResource<?, ?>> P complete(P resource) {
-    return crd.complete(resource);
-  }
+  private StatusWriter() {}
 
   /** Sends the status that {@code carrier} has, and returns the resource. */
   public static <P extends CustomResource<?, ?>> P apply(KubernetesClient client, P carrier) {
-    return new StatusWriter().send(client, carrier);
-  }
-
-  private <P extends CustomResource<?, ?>> P send(KubernetesClient client, P carrier) {
     fit((CustomResource<?, ?>) carrier);
-    return crd.write(carrier, sent -> client.resource(sent).subresource("status").patch(PATCH));
+    return client.resource(carrier).subresource("status").patch(PATCH);
   }
 
   private static <S> void fit(CustomResource<?, S> carrier) {
@@ -57,10 +48,11 @@ public final class StatusWriter {
    * @return false if the resource has changed since it was read. Then nothing is written, because
    *     the status was decided from the old version.
    */
-  public <P extends CustomResource<?, ?>> boolean write(P resource, P carrier, Context<P> context) {
+  public static <P extends CustomResource<?, ?>> boolean write(
+      P resource, P carrier, Context<P> context) {
     carrier.getMetadata().setResourceVersion(resource.getMetadata().getResourceVersion());
     try {
-      P written = send(context.getClient(), carrier);
+      P written = apply(context.getClient(), carrier);
       context
           .eventSourceRetriever()
           .getControllerEventSource()
@@ -79,7 +71,7 @@ public final class StatusWriter {
    *
    * @return what is left for JOSDK: when to reconcile again
    */
-  public <P extends CustomResource<?, ?>> UpdateControl<P> writeIfRequested(
+  public static <P extends CustomResource<?, ?>> UpdateControl<P> writeIfRequested(
       UpdateControl<P> decided, P resource, Context<P> context) {
     Optional<P> carrier = decided.getResource();
     if (!decided.isPatchStatus() || carrier.isEmpty()) {

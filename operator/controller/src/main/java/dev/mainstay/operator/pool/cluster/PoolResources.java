@@ -48,10 +48,7 @@ public final class PoolResources implements AutoCloseable {
   public boolean write(AddressPool pool, AddressPoolStatus status) {
     AddressPoolStatus old = pool.getStatus();
     Instant now = clock.instant();
-    // An older CRD does not store the warnings. They change only together with status.nodes.
-    if (old != null
-        && old.with(null).withWarnings(status.warnings()).equals(status)
-        && isRecent(old.probe(), now)) {
+    if (old != null && old.with(null).equals(status) && isRecent(old.probe(), now)) {
       return true;
     }
     var carrier = new AddressPool();

@@ -23,8 +23,6 @@ import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Reporter.ReportMemory;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.kube.EventRecorder;
-import dev.mainstay.operator.kube.OlderSchema;
-import dev.mainstay.operator.kube.OutdatedCrd;
 import dev.mainstay.operator.status.CertificateDate;
 import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.ComponentHealth;
@@ -130,20 +128,6 @@ class ReporterTest {
     assertThat(told.getScheduleDelay()).contains(seconds * 1000);
   }
 
-  @Test
-  void olderDefinitionGetsTheStatusWithoutTheTime() {
-    // Given
-    var crd = new OutdatedCrd();
-
-    // When
-    ControlPlaneEndpoint stored =
-        crd.write(report(null).getResource().orElseThrow(), OlderSchema.without("probe"));
-
-    // Then
-    assertThat(stored.getStatus().probe()).isNull();
-    assertThat(report(crd.complete(stored).getStatus()).getResource()).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({"2025-12-31T23:59:00Z, NotPaused", "2025-12-31T23:56:00Z, NotObserved"})
   void failedReconcileKeepsTheTimeAndGivesUpOldConditions(String time, String reason) {
@@ -196,24 +180,15 @@ class ReporterTest {
   }
 
   @Test
-  void releasedDefinitionGetsTheConditionWithoutTheNodesDates() {
-    // Given
-    var crd = new OutdatedCrd();
-    ControlPlaneEndpoint whole = snapshot(withCertificate(null, emptyMemory(), NOW)).endpoint();
-
+  void statusHasTheConditionAndTheNodesDates() {
     // When
-    ControlPlaneEndpointStatus written =
-        crd.write(whole, OlderSchema.without("certNotAfter")).getStatus();
-    ControlPlaneEndpointStatus later = crd.write(whole, OlderSchema.without()).getStatus();
+    ControlPlaneEndpointStatus written = withCertificate(null, emptyMemory(), NOW);
 
     // Then
-
-    assertThat(written.probe()).isNotNull();
     assertThat(written.conditions())
         .hasSizeLessThanOrEqualTo(16)
         .anyMatch(c -> c.reason().equals("CertificateExpiring"));
-    assertThat(written.nodes().getFirst().certNotAfter()).isNull();
-    assertThat(later.nodes().getFirst().certNotAfter()).isEqualTo(NOW.toString());
+    assertThat(written.nodes().getFirst().certNotAfter()).isEqualTo(NOW.toString());
   }
 
   /** The status for a certificate of one year that ends at {@link #NOW}. */

@@ -18,7 +18,6 @@ import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.kube.OutdatedCrd;
 import dev.mainstay.operator.kube.Pace;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Reason;
@@ -27,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The reconciler beside a simulated etcd of three members, of which cp-1 leads. */
@@ -50,8 +48,6 @@ final class BackedUpCluster implements EventRecorder {
 
   boolean killedAfterWrite;
   boolean sameProcess;
-  UnaryOperator<EtcdTopology> schema = UnaryOperator.identity();
-  private OutdatedCrd crd = new OutdatedCrd();
   private @Nullable EtcdTopologyReconciler reconciler;
 
   BackedUpCluster withStore(String secret) {
@@ -87,7 +83,6 @@ final class BackedUpCluster implements EventRecorder {
     topology.getMetadata().setAnnotations(request == null ? null : Map.of(Labels.BACKUP, request));
     topology.setSpec(new EtcdTopologySpec(null, null, null, null, null, null, false, spec, null));
     if (reconciler == null || !sameProcess) {
-      crd = new OutdatedCrd();
       var backups =
           new BackupController(
               settings,
@@ -109,11 +104,11 @@ final class BackedUpCluster implements EventRecorder {
               prober.time,
               Pace.DEFAULT);
     }
-    var _ = reconciler.reconcile(crd.complete(topology), this::write);
+    var _ = reconciler.reconcile(topology, this::write);
   }
 
   private boolean write(EtcdTopology carrier) {
-    stored = killedBeforeWrite ? stored : crd.write(carrier, schema).getStatus();
+    stored = killedBeforeWrite ? stored : carrier.getStatus();
     return !killedBeforeWrite && !killedAfterWrite;
   }
 

@@ -318,4 +318,14 @@ class BackupFaultsTest {
     assertThat(cluster.minutes(3).pods.backups()).hasSize(1);
     assertThat(cluster.status().request()).isEqualTo("a".repeat(252));
   }
+
+  @Test
+  void backupsGoOnWhereCriticalPodsAreRefused() {
+    // Given
+    cluster.putFirstFollowerUnderPressure();
+    cluster.pods.refusesPriority = true;
+
+    // When, Then
+    assertThat(cluster.minutes(1).condition("BackupCurrent")).startsWith("True");
+  }
 }
