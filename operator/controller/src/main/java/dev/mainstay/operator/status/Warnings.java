@@ -37,7 +37,7 @@ public final class Warnings {
     return of(reason, field, "%s has no effect %s.".formatted(field, when));
   }
 
-  /** The value of {@code status.warnings}. Also an empty list is written: see {@link #has}. */
+  /** The value of {@code status.warnings}. */
   public static List<Warning> listed(Stream<Warning> warnings) {
     return warnings.limit(MOST).toList();
   }
@@ -70,23 +70,14 @@ public final class Warnings {
         c.lastTransitionTime());
   }
 
+  /** Whether a status has a warning with this reason and subject. */
   public static boolean has(@Nullable EtcdTopologyStatus status, Warning warning) {
-    return status != null && has(status.warnings(), status.conditions(), warning);
+    return status != null && has(status.warnings(), warning);
   }
 
-  /**
-   * Whether a status has a warning with this reason and subject.
-   *
-   * @param listed null if version 0.5.0 wrote the status, or the CRD is that old. Then the first
-   *     sentence of the message is searched in the conditions
-   */
-  static boolean has(
-      @Nullable List<Warning> listed, @Nullable List<Condition> conditions, Warning warning) {
-    if (listed == null) {
-      String sentence = warning.message().split("(?<=[.:]) ", 2)[0];
-      return all(conditions).anyMatch(c -> String.valueOf(c.message()).contains(sentence));
-    }
-    return listed.stream()
+  static boolean has(@Nullable List<Warning> listed, Warning warning) {
+    return Stream.ofNullable(listed)
+        .flatMap(List::stream)
         .anyMatch(
             w -> w.reason().equals(warning.reason()) && w.subject().equals(warning.subject()));
   }

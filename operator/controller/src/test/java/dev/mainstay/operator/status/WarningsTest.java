@@ -2,7 +2,6 @@ package dev.mainstay.operator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.Warning;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,21 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class WarningsTest {
   private static final Warning LOST = lost("cp-1", "Member cp-1 is lost. Remove it.");
-  private static final List<Condition> WITH_TEXT =
-      List.of(new Condition("Ready", "True", "AtRisk", "Fine. Member cp-1 is lost. Wait.", 1, ""));
 
   @Test
   void listIsSearchedByReasonAndSubjectAndNotByText() {
-    assertThat(Warnings.has(List.of(lost("cp-1", "Other words.")), null, LOST)).isTrue();
-    assertThat(Warnings.has(List.of(lost("cp-2", LOST.message())), WITH_TEXT, LOST)).isFalse();
-    assertThat(Warnings.has(List.of(), WITH_TEXT, LOST)).isFalse();
-  }
-
-  @Test
-  void statusWithoutTheListIsSearchedForTheFirstSentence() {
-    assertThat(Warnings.has(null, WITH_TEXT, LOST)).isTrue();
-    assertThat(Warnings.has(null, WITH_TEXT, lost("cp-2", "Member cp-2 is lost. Wait."))).isFalse();
-    assertThat(Warnings.has(null, null, LOST)).isFalse();
+    assertThat(Warnings.has(List.of(lost("cp-1", "Other words.")), LOST)).isTrue();
+    assertThat(Warnings.has(List.of(lost("cp-2", LOST.message())), LOST)).isFalse();
+    assertThat(Warnings.has(List.of(), LOST)).isFalse();
   }
 
   @Test

@@ -5,22 +5,14 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.status.Excerpt;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says which backups may need a key that their node no longer has. */
 public final class ChangedKeys {
-  /** Version 0.4.0 reads the sentences after a rollback, so their words must not change. */
-  private static final Pattern SENTENCE =
-      Pattern.compile(
-          "\\G ?(\\d{1,9}) backups? from (\\S{20})(?: to (\\S{20}))? may need an older ([A-Za-z ]+)\\.");
-
   /** With this, the message about all keys fits into an Event. */
   private static final int MAX_NODES_TEXT = 150;
 
@@ -91,25 +83,6 @@ public final class ChangedKeys {
             ? "1 backup from " + change.from()
             : change.backups() + " backups from " + change.from() + " to " + change.to();
     return backups + " may need an older " + name(change.key()) + ".";
-  }
-
-  /** Reads the sentences with which the text begins. */
-  static List<KeyChange> parse(String text) {
-    var changes = new ArrayList<KeyChange>();
-    for (var found : SENTENCE.matcher(text).results().toList()) {
-      String to = found.group(found.group(3) == null ? 2 : 3);
-      for (KeyChange.Key key : KeyChange.Key.values()) {
-        if (name(key).equals(found.group(4))) {
-          changes.add(new KeyChange(key, Integer.parseInt(found.group(1)), found.group(2), to));
-        }
-      }
-    }
-    return changes;
-  }
-
-  /** The text after those sentences. */
-  static String rest(String text) {
-    return SENTENCE.matcher(text).replaceAll("").strip();
   }
 
   private static Map<String, KeyChange> byNode(BackupStatus status, KeyChange.Key key) {

@@ -6,40 +6,29 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.GuardStatus.Gone;
-import dev.mainstay.operator.status.ConditionType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides on the backup that makes up for one on a node that is down.
  *
- * @param lastTime when the last extra backup began; null if none is known. Where the status lacks
- *     its field, it is read from the message of BackupCurrent, as 0.4.0 does
+ * @param lastTime when the last extra backup began; null if none is known
  * @param released nodes that the drain guard has let go, and that are expected back
  */
 public record ExtraBackup(@Nullable String lastTime, List<String> released) {
   private static final Duration GAP = Duration.ofHours(1);
   private static final String NOTE = " An extra backup began at %s, because a node was down.";
-  private static final Pattern NOTED = Pattern.compile(NOTE.formatted("([0-9T:Z-]{20})") + "$");
 
   /** {@code written}: the resource's status. {@code guard}: null without the drain guard. */
   public static ExtraBackup of(@Nullable EtcdTopologyStatus written, @Nullable GuardStatus guard) {
-    String noted =
-        Optional.ofNullable(written).map(EtcdTopologyStatus::conditions).orElse(List.of()).stream()
-            .filter(c -> c.type().equals(ConditionType.BACKUP_CURRENT.text()))
-            .flatMap(c -> NOTED.matcher(c.message()).results())
-            .map(match -> match.group(1))
-            .findFirst()
-            .orElse(null);
     return new ExtraBackup(
         Optional.ofNullable(written)
             .map(EtcdTopologyStatus::backup)
             .map(BackupStatus::extraTime)
-            .orElse(noted),
+            .orElse(null),
         guard == null ? List.of() : guard.gone().stream().map(Gone::node).toList());
   }
 

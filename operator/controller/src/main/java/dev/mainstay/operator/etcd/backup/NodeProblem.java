@@ -7,12 +7,11 @@ import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.status.Excerpt;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong on a node. The status has it in fields, and in sentences. Those are read only if a
- * release before 0.5.0 has written the status, or if the CRD lacks the fields.
+ * What is wrong on a node. The status has it in fields, and in sentences for people. Sentences
+ * without the fields stay as text until the node's next pod.
  *
  * @param historyShortened whether lack of space has cost the node a backup within the last day
  * @param keyChanges the backups that may need older keys than the node has
@@ -20,24 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeProblem(
     boolean historyShortened, List<KeyChange> keyChanges, @Nullable String failure) {
-  /** Version 0.4.0 reads this after a rollback, so it must not change. */
   private static final String SHORTENED = "Lack of space has shortened the backup history.";
 
   public static NodeProblem of(NodeBackups node) {
     BackupProblem details = node.problemDetails();
     return details == null
-        ? parse(Objects.requireNonNullElse(node.problem(), ""))
+        ? new NodeProblem(false, List.of(), node.problem())
         : new NodeProblem(
             details.historyShortened(),
             details.changedKeys().stream().flatMap(ChangedKeys::ofField).toList(),
             details.failure());
-  }
-
-  private static NodeProblem parse(String text) {
-    boolean shortened = text.startsWith(SHORTENED);
-    String rest = shortened ? text.substring(SHORTENED.length()) : text;
-    String failure = ChangedKeys.rest(rest);
-    return new NodeProblem(shortened, ChangedKeys.parse(rest), failure.isEmpty() ? null : failure);
   }
 
   /** The names of the nodes whose history is shortened. */

@@ -94,7 +94,7 @@ class ChangedKeysTest {
   }
 
   @Test
-  void allPartsOfAProblemAreReadBack() {
+  void problemIsReadFromItsFieldsAndASentenceAloneStaysText() {
     // Given
     var changes = Stream.of(KeyChange.Key.values()).map(key -> change(key, 1, 2, 2)).toList();
     var problem =
@@ -120,7 +120,7 @@ class ChangedKeysTest {
                     null,
                     null,
                     null)))
-        .isEqualTo(problem);
+        .isEqualTo(new NodeProblem(false, List.of(), problem.text()));
     assertThat(
             NodeProblem.of(
                 new NodeBackups(
