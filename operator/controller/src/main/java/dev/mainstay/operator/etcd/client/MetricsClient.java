@@ -1,22 +1,19 @@
 package dev.mainstay.operator.etcd.client;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
-import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads pages of metrics over HTTP/1.1; from the client port with mutual TLS. Thread-safe. */
 final class MetricsClient implements AutoCloseable {
+  /** Ten times the size of a busy member's page. */
+  private static final int MAX_BYTES = 4 << 20;
+
   private final Executor threads;
   private volatile @Nullable HttpClient http;
 
@@ -69,14 +69,14 @@ final class MetricsClient implements AutoCloseable {
     if (client == null) {
       throw new EtcdCallException(Failure.CREDENTIALS_MISSING, "no credentials", null);
     }
-    CompletableFuture<HttpResponse<MemberMetrics>> answer;
+    CompletableFuture<HttpResponse<byte[]>> answer;
     try {
-      answer = client.sendAsync(request, head -> new Page(head, parser));
+      answer = client.sendAsync(request, MetricsClient::body);
     } catch (RejectedExecutionException e) {
       throw new EtcdCallException(Failure.UNREACHABLE, "the operator is stopping", e);
     }
     try {
-      return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS).body();
+      return parse(answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS), parser);
     } catch (TimeoutException e) {
       answer.cancel(true);
       throw new EtcdCallException(Failure.TIMEOUT, "the metrics request timed out", e);
@@ -99,103 +99,31 @@ final class MetricsClient implements AutoCloseable {
     }
   }
 
-  /**
-   * Parses the body of a response while it arrives. A response that is not usable is cancelled at
-   * once.
-   */
-  private static final class Page implements BodySubscriber<MemberMetrics> {
-    /** Ten times the size of a busy member's page. */
-    private static final int MAX_BYTES = 4 << 20;
-
-    private static final String TOO_LARGE =
-        "the metrics are more than " + (MAX_BYTES >> 20) + " MiB";
-
-    private final int status;
-    private final boolean compressed;
-    private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
-    private final MetricsParser parser;
-    private final CompletableFuture<MemberMetrics> result = new CompletableFuture<>();
-    private @Nullable Subscription subscription;
-    private long bytes;
-
-    Page(ResponseInfo head, MetricsParser parser) {
-      this.parser = parser;
-      this.status = head.statusCode();
-      this.compressed = head.headers().allValues("Content-Encoding").contains("gzip");
+  /** A response that is not usable is cancelled at once. */
+  private static BodySubscriber<byte[]> body(ResponseInfo head) {
+    if (head.statusCode() != 200) {
+      throw new IllegalStateException("/metrics returned HTTP status " + head.statusCode());
     }
+    return BodySubscribers.limiting(BodySubscribers.ofByteArray(), MAX_BYTES);
+  }
 
-    @Override
-    public CompletionStage<MemberMetrics> getBody() {
-      return result;
-    }
-
-    @Override
-    public void onSubscribe(Subscription to) {
-      subscription = to;
-      if (status == 200) {
-        to.request(1);
-      } else {
-        refuse(to, "/metrics returned HTTP status " + status);
-      }
-    }
-
-    @Override
-    public void onNext(List<ByteBuffer> items) {
-      Subscription from = subscription;
-      if (from == null || result.isDone()) {
-        return;
-      }
-      for (ByteBuffer item : items) {
-        bytes += item.remaining();
-        if (bytes > MAX_BYTES) {
-          refuse(from, TOO_LARGE);
-          return;
+  private static MemberMetrics parse(HttpResponse<byte[]> response, MetricsParser parser)
+      throws EtcdCallException {
+    InputStream sent = new ByteArrayInputStream(response.body());
+    boolean compressed = response.headers().allValues("Content-Encoding").contains("gzip");
+    try (var in = compressed ? new GZIPInputStream(sent) : sent) {
+      byte[] piece = new byte[8192];
+      long total = 0;
+      for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
+        total += length;
+        if (total > MAX_BYTES) {
+          throw new IOException("the metrics are more than " + (MAX_BYTES >> 20) + " MiB");
         }
-        byte[] piece = new byte[item.remaining()];
-        item.get(piece);
-        if (compressed) {
-          packed.writeBytes(piece);
-        } else {
-          parser.accept(piece, 0, piece.length);
-        }
+        parser.accept(piece, 0, length);
       }
-      from.request(1);
-    }
-
-    @Override
-    public void onError(Throwable failed) {
-      result.completeExceptionally(failed);
-    }
-
-    @Override
-    public void onComplete() {
-      try {
-        if (compressed) {
-          inflate();
-        }
-        result.complete(parser.end());
-      } catch (IOException e) {
-        result.completeExceptionally(e);
-      }
-    }
-
-    private void inflate() throws IOException {
-      try (var in = new GZIPInputStream(new ByteArrayInputStream(packed.toByteArray()))) {
-        byte[] piece = new byte[8192];
-        long total = 0;
-        for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
-          total += length;
-          if (total > MAX_BYTES) {
-            throw new IOException(TOO_LARGE);
-          }
-          parser.accept(piece, 0, length);
-        }
-      }
-    }
-
-    private void refuse(Subscription from, String why) {
-      from.cancel();
-      result.completeExceptionally(new IOException(why));
+      return parser.end();
+    } catch (IOException e) {
+      throw new EtcdCallException(Failure.UNREACHABLE, e.toString(), e);
     }
   }
 }

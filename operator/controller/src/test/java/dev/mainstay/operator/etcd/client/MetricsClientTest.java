@@ -75,7 +75,7 @@ class MetricsClientTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "NOT_FOUND, UNREACHABLE, HTTP status 404",
-    "ENDLESS,   UNREACHABLE, more than 4 MiB",
+    "ENDLESS,   UNREACHABLE, 4194304",
   })
   void pageOfOtherServerIsRejected(Mode mode, Failure failure, String message) throws Exception {
     // Given
