@@ -41,7 +41,7 @@ public final class TokenSecret {
    */
   public static final String DIGESTS = "mainstay-status-digests";
 
-  /** The key with the digests. Pods of older versions mount it from {@link #NAME}. */
+  /** The key with the digests. */
   public static final String ACCEPTED_KEY = "accepted";
 
   private static final String TOKEN_KEY = "token";
@@ -152,7 +152,6 @@ public final class TokenSecret {
     if (token.other() != null) {
       data.put(OTHER_KEY, encoded(token.other()));
     }
-    data.put(ACCEPTED_KEY, accepted(token));
     return secret(namespace, NAME)
         .editMetadata()
         .addToAnnotations(PHASE, token.phase().name())

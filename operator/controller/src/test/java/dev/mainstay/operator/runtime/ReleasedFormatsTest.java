@@ -9,13 +9,11 @@ import dev.mainstay.api.v1alpha1.BackupStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.operator.endpoint.observe.ComponentWatch;
-import dev.mainstay.operator.etcd.monitor.StateFile;
 import dev.mainstay.operator.etcd.repair.io.NoSpaceRecoveryNotes;
 import dev.mainstay.operator.pool.plan.Ledger;
 import dev.mainstay.operator.protocol.pool.PeerReport;
 import dev.mainstay.operator.protocol.pool.PoolConfig;
 import dev.mainstay.operator.protocol.report.LeavingNodes;
-import dev.mainstay.operator.runtime.api.Targets;
 import dev.mainstay.operator.token.TokenSecret;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
@@ -47,8 +45,6 @@ class ReleasedFormatsTest {
         new Sample("objects/backups-with-problem.json", "", BackupStatus.class),
         new Sample("objects/endpoint-status.json", "", ControlPlaneEndpointStatus.class),
         new Sample("objects/status-with-warning.json", "", ControlPlaneEndpointStatus.class),
-        new Sample("replica/targets.json", "", Targets.Saved.class),
-        new Sample("replica/etcd.json", "/main", StateFile.Kept.class),
         new Sample("replica/cures.json", "", NoSpaceRecoveryNotes.Page.class),
         new Sample("replica/components.json", "", ComponentWatch.Page.class),
         new Sample("pool/leases.json", "", Ledger.class));

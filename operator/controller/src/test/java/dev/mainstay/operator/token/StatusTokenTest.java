@@ -94,16 +94,13 @@ class StatusTokenTest {
   @Test
   void nodesGetOnlyDigests() {
     // When
-    var secret = TokenSecret.of("ns", new StatusToken("a", "b", Phase.RETIRING, T0));
+    var token = new StatusToken("a", "b", Phase.RETIRING, T0);
 
     // Then
-    assertThat(
-            new String(
-                java.util.Base64.getDecoder().decode(secret.getData().get("accepted")),
-                java.nio.charset.StandardCharsets.UTF_8))
-        .isEqualTo(
-            "ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb"
-                + " 3e23e8160039594a33894f6564e1b1348bbd7a0088d42c4acb73eeaed59c009d\n");
+    assertThat(token.digests())
+        .containsExactly(
+            "ca978112ca1bbdcafac231b39a23dc4da786eff8147c4e72b9807785afee48bb",
+            "3e23e8160039594a33894f6564e1b1348bbd7a0088d42c4acb73eeaed59c009d");
   }
 
   @Test

@@ -61,9 +61,7 @@ class TokenSecretTest {
   @Test
   void existingSecretIsNotWritten() {
     // Given
-    Secret own = TokenSecret.of(NAMESPACE, KNOWN);
-    own.getData().remove("accepted");
-    Secret stored = client.resource(own).create();
+    Secret stored = client.resource(TokenSecret.of(NAMESPACE, KNOWN)).create();
 
     // When
     keep(START);
@@ -75,7 +73,7 @@ class TokenSecretTest {
 
   @ParameterizedTest
   @EnumSource
-  void podsOfThisAndOfOlderVersionsFollowEachPhase(Phase phase) {
+  void podsFollowEachPhase(Phase phase) {
     // Given
     store(
         new StatusToken(
@@ -87,7 +85,6 @@ class TokenSecretTest {
     // Then
     assertThat(token().phase()).isNotEqualTo(phase);
     assertThat(accepted(mounted()))
-        .isEqualTo(accepted(original()))
         .hasSize(phase == Phase.RETIRING ? 1 : 2)
         .contains(token().digests().getFirst());
   }

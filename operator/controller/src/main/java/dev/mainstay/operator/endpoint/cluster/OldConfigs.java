@@ -19,9 +19,6 @@ import java.util.stream.Stream;
  * stays.
  */
 final class OldConfigs {
-  /** Earlier versions had a status server on each node. Nothing makes such a configuration now. */
-  private static final String STATUS_SERVER = "status";
-
   private OldConfigs() {}
 
   static List<String> of(EndpointFacts snapshot, Collection<Workload> wanted) {
@@ -70,10 +67,9 @@ final class OldConfigs {
         .filter(c -> !named.contains(c.name()))
         .filter(
             c ->
-                c.kind().equals(STATUS_SERVER)
-                    || configs.stream()
-                        .filter(o -> o.kind().equals(c.kind()) && !named.contains(o.name()))
-                        .anyMatch(o -> newerFirst().compare(o, c) < 0))
+                configs.stream()
+                    .filter(o -> o.kind().equals(c.kind()) && !named.contains(o.name()))
+                    .anyMatch(o -> newerFirst().compare(o, c) < 0))
         .sorted(newerFirst().reversed())
         .map(Config::name)
         .toList();

@@ -12,8 +12,7 @@ import java.util.Map;
  * @param answerPort port of {@code /whoami} on them
  * @param statusPort port of {@code /status} on the nodes
  * @param nodes address by node name
- * @param candidates by virtual IP, nodes that may hold it, the highest priority first; empty if an
- *     older version saved the targets
+ * @param candidates by virtual IP, nodes that may hold it, the highest priority first
  * @param clientPort port that clients use on the virtual IPs; 0 if it is not known
  * @param detectsPartialFailures whether API servers that serve badly are avoided
  */
@@ -29,6 +28,6 @@ public record EndpointTargets(
   public EndpointTargets {
     addresses = List.copyOf(addresses);
     nodes = Map.copyOf(nodes);
-    candidates = candidates == null ? Map.of() : Map.copyOf(candidates);
+    candidates = Map.copyOf(candidates);
   }
 }

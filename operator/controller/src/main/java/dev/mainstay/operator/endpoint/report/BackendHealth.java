@@ -87,17 +87,6 @@ final class BackendHealth {
         && forbidding.containsAll(snapshot.backendsDown())) {
       return forbidden(forbidding, path);
     }
-    // Only a load balancer of an earlier version takes a server that answers 401 for down.
-    List<String> refusing =
-        answering(UNAUTHORIZED, loadBalancers(reports.values()).filter(lb -> lb.backendsUp() == 0));
-    if (!refusing.isEmpty()) {
-      return anonymousAccessOff(
-          ConditionStatus.FALSE,
-          refusing,
-          path,
-          layout,
-          "These load balancers send no token yet. Let the rollout replace them");
-    }
     if (eachAnswersSomewhere(reports.values(), snapshot.backendsDown())) {
       return new ConditionResult(
           ConditionStatus.FALSE,
@@ -144,15 +133,7 @@ final class BackendHealth {
       return new ConditionResult(
           ConditionStatus.TRUE, EndpointReason.ALL_ANSWER, "Every API server answers.");
     }
-    return anonymousAccessOff(
-        ConditionStatus.UNKNOWN,
-        unknown,
-        path,
-        layout,
-        ("They receive traffic, but their readiness is unknown. If this persists for"
-                + " two minutes, the token in the Secret %s is missing or refused. Delete that"
-                + " Secret in Mainstay's namespace, and let helm upgrade recreate it")
-            .formatted(LbDaemonSet.TOKEN_SECRET));
+    return anonymousAccessOff(unknown, path, layout);
   }
 
   /** One load balancer of the two is not enough: a new one makes its first check without token. */
@@ -167,7 +148,7 @@ final class BackendHealth {
   }
 
   private static ConditionResult anonymousAccessOff(
-      ConditionStatus truth, List<String> servers, String path, Layout layout, String remedy) {
+      List<String> servers, String path, Layout layout) {
     // Older versions of k3s do not start with an AuthenticationConfiguration that sets this.
     String withoutToken =
         layout.rancher()
@@ -175,11 +156,13 @@ final class BackendHealth {
             : "where anonymous.conditions of the AuthenticationConfiguration allows that path, or"
                 + " with --anonymous-auth=true";
     return new ConditionResult(
-        truth,
+        ConditionStatus.UNKNOWN,
         EndpointReason.ANONYMOUS_ACCESS_OFF,
-        ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off. %s."
-                + " No token is needed %s.")
-            .formatted(String.join(", ", servers), path, remedy, withoutToken));
+        ("The API servers of %s answer 401 to the health check GET %s: anonymous access is off."
+                + " They receive traffic, but their readiness is unknown. If this persists for two"
+                + " minutes, the token in the Secret %s is missing or refused. Delete that Secret in"
+                + " Mainstay's namespace, and let helm upgrade recreate it. No token is needed %s.")
+            .formatted(String.join(", ", servers), path, LbDaemonSet.TOKEN_SECRET, withoutToken));
   }
 
   private static ConditionResult forbidden(List<String> servers, String path) {

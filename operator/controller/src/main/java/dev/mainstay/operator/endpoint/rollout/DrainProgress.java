@@ -76,8 +76,6 @@ public final class DrainProgress {
       if (holds || (snapshot.ready(other) && !snapshot.drain().releases(other))) {
         silent(other);
       }
-    } else if (report.drained() == null) {
-      tooOld(other, "take an API server out of load balancing");
     } else if (!report.drained().contains(node) && (holds || report.healthyLoadBalancers() > 0)) {
       add(
           waiting,
@@ -154,8 +152,6 @@ public final class DrainProgress {
       if (snapshot.ready(node)) {
         silent(node);
       }
-    } else if (report.drained() == null) {
-      tooOld(node, "withdraw its routes");
     } else if (!report.held().isEmpty()) {
       add(
           waiting,
@@ -166,13 +162,6 @@ public final class DrainProgress {
 
   private void silent(String agent) {
     add(waiting, "the agent of %s does not report. Check its vip pod.".formatted(agent));
-  }
-
-  private void tooOld(String agent, String task) {
-    add(
-        skipped,
-        "the agent of %s is too old to %s. Upgrade it to the operator's version."
-            .formatted(agent, task));
   }
 
   private void add(List<String> messages, String text) {

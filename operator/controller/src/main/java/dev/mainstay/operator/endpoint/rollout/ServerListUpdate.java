@@ -1,12 +1,12 @@
 package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
-import dev.mainstay.operator.endpoint.dataplane.haproxy.LbDaemonSet;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.EndpointReason;
+import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -41,9 +41,12 @@ public record ServerListUpdate(
         snapshot::ready);
   }
 
-  /** A rollback leaves the list behind, and the first pod of the next upgrade must not get it. */
+  /** Without a load balancer, nobody confirms the steps, and the first one needs the right list. */
   static boolean isLeftOver(ServerList stored, ServerList wanted, List<Pod> pods) {
-    return !stored.equals(wanted) && pods.stream().noneMatch(LbDaemonSet::followsServerList);
+    return !stored.equals(wanted)
+        && pods.stream()
+            .flatMap(pod -> Component.of(pod).stream())
+            .noneMatch(one -> one.equals(Component.LB_A) || one.equals(Component.LB_B));
   }
 
   Optional<RolloutStep> write() {

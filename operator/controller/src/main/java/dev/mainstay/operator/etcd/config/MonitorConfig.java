@@ -77,8 +77,7 @@ public record MonitorConfig(
 
   public MonitorConfig {
     cordoned = List.copyOf(cordoned);
-    // Missing in the file of an older version.
-    replicas = replicas == null ? Map.of() : Map.copyOf(replicas);
+    replicas = Map.copyOf(replicas);
   }
 
   /** False if nobody knows which servers the resource means, and it has no guard to keep. */

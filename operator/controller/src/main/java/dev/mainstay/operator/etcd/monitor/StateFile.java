@@ -46,9 +46,7 @@ public final class StateFile {
   public record Kept(
       Membership membership, List<StateChange> history, List<URI> endpoints, Recovery recovery) {
     public Kept {
-      // Missing in the file of an older version.
-      recovery = recovery == null ? Recovery.NONE : recovery;
-      endpoints = endpoints == null ? List.of() : List.copyOf(endpoints);
+      endpoints = List.copyOf(endpoints);
     }
   }
 

@@ -52,11 +52,9 @@ public record EtcdTargets(
   public EtcdTargets {
     nodes = List.copyOf(nodes);
     endpoints = List.copyOf(endpoints);
-    // These four are missing in the file of an older version.
-    zones = zones == null ? Map.of() : Map.copyOf(zones);
-    otherNodes = otherNodes == null ? List.of() : List.copyOf(otherNodes);
-    layout = layout == null ? Layout.OTHER : layout;
-    leaderMoves = leaderMoves == null ? List.of() : List.copyOf(leaderMoves);
+    zones = Map.copyOf(zones);
+    otherNodes = List.copyOf(otherNodes);
+    leaderMoves = List.copyOf(leaderMoves);
   }
 
   /** Whether the members run on the nodes. Otherwise {@link #endpoints} names them. */

@@ -19,8 +19,6 @@ public record NodeFact(
     List<String> addresses,
     boolean cordoned) {
   public NodeFact {
-    // These two are missing in the file of an older version.
-    zone = zone == null ? "" : zone;
-    addresses = addresses == null ? List.of(address) : List.copyOf(addresses);
+    addresses = List.copyOf(addresses);
   }
 }

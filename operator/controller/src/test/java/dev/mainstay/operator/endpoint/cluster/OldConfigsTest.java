@@ -14,23 +14,13 @@ class OldConfigsTest {
           config("lb-1", "lb", 1),
           config("lb-2", "lb", 2),
           config("lb-3", "lb", 3),
-          config("lb-4", "lb", 4),
-          config("status-1", "status", 1));
+          config("lb-4", "lb", 4));
 
   @Test
   void keepsNamedConfigsAndNewestUnnamedOfLoadBalancers() {
-    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-1", "status-1")))
-        .containsExactly("lb-2", "lb-3");
-    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-4", "status-1")))
-        .containsExactly("lb-1", "lb-2");
-    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-1", "lb-2", "lb-3", "lb-4", "status-1")))
-        .isEmpty();
-  }
-
-  /** A pod from before the node agent serves its status until it is replaced. */
-  @Test
-  void formerStatusServerIsDeletedWithItsLastPod() {
-    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-4"))).contains("status-1");
+    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-1"))).containsExactly("lb-2", "lb-3");
+    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-4"))).containsExactly("lb-1", "lb-2");
+    assertThat(OldConfigs.unnamed(CONFIGS, Set.of("lb-1", "lb-2", "lb-3", "lb-4"))).isEmpty();
   }
 
   private static Config config(String name, String kind, int day) {

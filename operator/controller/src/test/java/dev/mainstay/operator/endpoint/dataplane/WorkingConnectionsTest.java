@@ -6,29 +6,23 @@ import dev.mainstay.operator.vrrp.plan.Timing;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events that a direct client survives end no connection through the virtual IP. */
 @Tag("whole")
 class WorkingConnectionsTest extends WholeDataPlaneTestBase {
   private static final String START = ". /check/connections.sh\n";
 
-  /** A stopped server is the control. Release 0.4.0 gives the agent's checks 500 ms for TLS. */
-  @ParameterizedTest(name = "configuration of 0.4.0: {0}")
-  @ValueSource(booleans = {false, true})
-  void slowHandshakesEndNothing(boolean older) throws IOException {
+  /** A stopped server is the control. */
+  @Test
+  void slowHandshakesEndNothing() throws IOException {
     String script =
         """
-        OLDER=%s
-        ! $OLDER || sed -i '/^backend check/,$ {/timeout connect/d}' /etc/mainstay/lb/haproxy.cfg
         cluster 1; hold 60
         slow_handshakes 2 3
         await "report 1 | grep -o 'down.:[^]]*]' | head -n 1" 'down":["cp-2","cp-3"]'
         sleep 15; still_open; new_clients 5
-        $OLDER || { freeze_api_server 2; await "grep -c 'cp-2 has failed for' /run/cp-1/agent.log" 1; }
-        """
-            .formatted(older);
+        freeze_api_server 2; await "grep -c 'cp-2 has failed for' /run/cp-1/agent.log" 1
+        """;
 
     assertThat(run(START + script, IPV4)).containsExactly("60 open", "5 of 5 work");
   }

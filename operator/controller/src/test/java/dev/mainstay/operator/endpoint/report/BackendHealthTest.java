@@ -36,6 +36,7 @@ class BackendHealthTest {
           200 200 200, 200 200 200, TRUE,    ALL_ANSWER,             Every API server
           401 401 401, 401 401 401, UNKNOWN, ANONYMOUS_ACCESS_OFF,   Secret mainstay-health-check
           200 401 200, 200 401 200, UNKNOWN, ANONYMOUS_ACCESS_OFF,   servers of cp-2 answer 401
+          401 401 200, 401 401 200, UNKNOWN, ANONYMOUS_ACCESS_OFF,   --anonymous-auth=true
           401 200 200, 200 200 200, TRUE,    ALL_ANSWER,             Every API server
           401 200 200, stopped,     UNKNOWN, ANONYMOUS_ACCESS_OFF,   readiness is unknown
           401 401 500, 401 401 500, FALSE,   SOME_DO_NOT_ANSWER,     not cp-3

@@ -81,7 +81,7 @@ final class ObservedCluster {
   }
 
   private NodeObservation sight(String node, boolean holds) {
-    int up = checkCodes.isEmpty() ? sights.size() - down.size() : 0;
+    int up = sights.size() - down.size();
     var report =
         new NodeReport(
             node,
@@ -89,7 +89,7 @@ final class ObservedCluster {
             new NodeReport.Config(1, ConfigHash.of("k"), "", "", trackFiles),
             Map.of(
                 "lb-a", new LoadBalancer(true, up, LB_HASH, true, checkCodes, down),
-                "lb-b", new LoadBalancer(true, up, LB_HASH, true, Map.of(), down)),
+                "lb-b", new LoadBalancer(true, up, LB_HASH, true, checkCodes, down)),
             List.of(
                 new NodeReport.Nic(
                     "eth0",

@@ -316,24 +316,6 @@ class StatusFactoryTest {
     assertThat(truths(after)).containsEntry("Available", available);
   }
 
-  @Test
-  void healthCheckThatNeedsCredentialsIsReportedWithRemedy() {
-    // When
-    ControlPlaneEndpointStatus status =
-        new ObservedCluster(3)
-            .spec("healthCheck: {path: /livez}")
-            .checkCodes(Map.of("cp-3", 401, "cp-1", 401, "cp-2", 500))
-            .status();
-
-    // Then
-    assertThat(truths(status)).containsEntry("BackendsHealthy", "False AnonymousAccessOff");
-    assertThat(condition(status, "BackendsHealthy").message())
-        .startsWith(
-            "The API servers of cp-1, cp-3 answer 401 to the health check GET /livez: anonymous"
-                + " access is off.")
-        .contains("anonymous.conditions", "--anonymous-auth=true");
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

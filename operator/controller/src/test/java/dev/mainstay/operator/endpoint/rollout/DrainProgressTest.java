@@ -111,17 +111,6 @@ class DrainProgressTest {
   }
 
   @Test
-  void oldAgentsAreSkippedWithAWarning() {
-    NetworkedCluster cluster = drained(new NetworkedCluster(KEEPALIVED, 3, 1));
-    cluster.agents = report -> report;
-
-    settle(cluster);
-
-    assertThat(progress.waiting()).isEmpty();
-    assertThat(progress.skipped()).hasSize(2).allMatch(why -> why.contains("too old"));
-  }
-
-  @Test
   void singleNodeIsSkippedWithWarnings() {
     settle(drained(new NetworkedCluster(KEEPALIVED, 1, 1)));
 

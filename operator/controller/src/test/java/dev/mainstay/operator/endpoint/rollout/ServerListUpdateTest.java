@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.endpoint.Words;
 import dev.mainstay.operator.endpoint.dataplane.ServerList;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
+import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.report.NodeReport.LoadBalancer;
 import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.vrrp.rollout.RolloutStep;
@@ -87,7 +88,7 @@ class ServerListUpdateTest {
             .notReadyNode("b", ip("192.0.2.2"))
             .notReadyNode("c", ip("192.0.2.3"))
             .report("b", EndpointSamples.report("", Map.of("a", twin)))
-            .pod(podWith("servers"))
+            .pod(podWith("lb-a"))
             .configMap(configMap("a1 b2 c3"));
 
     // When
@@ -124,20 +125,18 @@ class ServerListUpdateTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"a1, config, true", "a1, servers, false", "c3, config, false"})
-  void listThatNoPodFollowsIsReplacedAtOnce(String stored, String volume, boolean replaced) {
+  @CsvSource({"a1, vip, true", "a1, lb-b, false", "c3, vip, false"})
+  void listThatNoPodFollowsIsReplacedAtOnce(String stored, String component, boolean replaced) {
     // When, then
-    assertThat(ServerListUpdate.isLeftOver(list(stored), list("c3"), List.of(podWith(volume))))
+    assertThat(ServerListUpdate.isLeftOver(list(stored), list("c3"), List.of(podWith(component))))
         .isEqualTo(replaced);
   }
 
-  private static Pod podWith(String volume) {
+  private static Pod podWith(String component) {
     return new PodBuilder()
-        .withNewSpec()
-        .addNewVolume()
-        .withName(volume)
-        .endVolume()
-        .endSpec()
+        .withNewMetadata()
+        .withLabels(Labels.operand("main", component))
+        .endMetadata()
         .build();
   }
 

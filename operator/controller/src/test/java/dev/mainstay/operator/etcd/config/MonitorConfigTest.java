@@ -143,27 +143,6 @@ class MonitorConfigTest {
   }
 
   @Test
-  void fileOfOlderVersionIsRead() throws Exception {
-    // Given
-    String stored =
-        """
-        {"targets": {"topology": "main", "clientPort": 2379, "apiReachable": true,
-          "nodes": [{"name": "cp-1", "address": "192.0.2.1", "ready": true, "zone": ""}],
-          "minFaultTolerance": 1, "endpoints": [], "zones": {}, "expectedMembers": 0,
-          "requireZoneTolerance": false, "allowEven": false},
-         "secret": "", "intervalSeconds": 2, "recommend": false, "paused": false, "cordoned": []}
-        """;
-
-    // When
-    MonitorConfig read = new ObjectMapper().readValue(stored, MonitorConfig.class);
-
-    // Then
-    assertThat(read)
-        .isEqualTo(
-            MonitorConfig.of(topology("topology: Stacked"), List.of(node("cp-1", CONTROL_PLANE))));
-  }
-
-  @Test
   void externalEtcdIsWatchedAtItsEndpoints() {
     // Given
     EtcdTopology topology =

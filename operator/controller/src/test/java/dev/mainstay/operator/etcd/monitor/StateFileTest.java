@@ -83,16 +83,6 @@ class StateFileTest {
   }
 
   @Test
-  void fileOfVersionWithoutRecoveryIsRead() throws Exception {
-    // When
-    Files.writeString(
-        folder.resolve("etcd.json"), "{\"main\":{\"membership\":{\"members\":[]},\"history\":[]}}");
-
-    // Then
-    assertThat(kept().take(watch()).orElseThrow().recovery()).isEqualTo(Recovery.NONE);
-  }
-
-  @Test
   void unreadableFileIsIgnored() throws Exception {
     // When
     Files.writeString(folder.resolve("etcd.json"), "{\"main\":{\"history\":[]}}");

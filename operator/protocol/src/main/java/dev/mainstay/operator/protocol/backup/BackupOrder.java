@@ -38,11 +38,6 @@ public record BackupOrder(
     @Nullable StoreVersion store,
     @Nullable StoreVersion newerStore) {
 
-  public BackupOrder {
-    // The order of an older operator has none.
-    provenTools = provenTools == null ? List.of() : provenTools;
-  }
-
   /** A member of etcd with its first peer URL. */
   public record Peer(String name, String url) {}
 

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * @param excluded nodes whose API server this node does not use, because it has the data of another
  *     cluster
  * @param drained nodes with the drain guard's permit whose API server has left this node's load
- *     balancers; null from an older agent, which cannot take one out
+ *     balancers
  * @param partialFailures of this node, and of its peers as it sees them
  * @param blockedPeers addresses of running nodes that have long accepted none of this node's
  *     handshakes with the clients' port
- * @param connectionLoad null while the node has few client connections, and from an older agent
+ * @param connectionLoad null while the node has few client connections
  * @param vacant by virtual IP that the node cannot hold as it is configured, whether no machine has
  *     answered its probes for ten seconds; without addresses that it does not probe
  */
@@ -50,7 +50,7 @@ public record NodeReport(
     Map<IpAddress, Integer> woken,
     Map<IpAddress, List<String>> alsoAnswering,
     List<String> excluded,
-    @Nullable List<String> drained,
+    List<String> drained,
     List<PartialFailure> partialFailures,
     List<IpAddress> blockedPeers,
     @Nullable ConnectionLoad connectionLoad,
@@ -66,7 +66,7 @@ public record NodeReport(
     alsoAnswering.values().forEach(machines -> machines.forEach(Objects::requireNonNull));
     vacant = vacant == null ? Map.of() : Map.copyOf(vacant);
     excluded = excluded == null ? List.of() : List.copyOf(excluded);
-    drained = drained == null ? null : List.copyOf(drained);
+    drained = drained == null ? List.of() : List.copyOf(drained);
     partialFailures = partialFailures == null ? List.of() : List.copyOf(partialFailures);
     blockedPeers = blockedPeers == null ? List.of() : List.copyOf(blockedPeers);
   }
@@ -93,7 +93,7 @@ public record NodeReport(
         Map.of(),
         Map.of(),
         List.of(),
-        null,
+        List.of(),
         List.of(),
         List.of(),
         null,

@@ -46,7 +46,7 @@ class NodeReportTest {
       "loadBalancers":{"a":{"healthy":true,"backendsUp":2,"configHash":"9876543210","passes":true,\
       "down":["cp-3"],"checkCodes":{"cp-3":401}}},\
       "interfaces":[{"name":"eth0","mac":"02:00:00:00:00:11","addresses":["192.0.2.11/24"]}],\
-      "listening":[6443],"speaksVrrp":true,"kubelet":{"server":"https://192.0.2.11:6443"}}
+      "listening":[6443],"speaksVrrp":true,"drained":[],"kubelet":{"server":"https://192.0.2.11:6443"}}
       """;
 
   private static final Answer ANSWER =

@@ -18,7 +18,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -134,11 +133,6 @@ public final class LbDaemonSet {
         twin.component.text(),
         Map.of(Labels.CONFIG_HASH, hash, Labels.CA_HASH, lb.caHash()),
         pod);
-  }
-
-  /** False for a pod of version 0.5.0 or earlier, and for those of other components. */
-  public static boolean followsServerList(Pod pod) {
-    return pod.getSpec().getVolumes().stream().anyMatch(volume -> SERVERS.equals(volume.getName()));
   }
 
   /** Projected, because such a volume is in memory, and HAProxy reads the list every second. */
