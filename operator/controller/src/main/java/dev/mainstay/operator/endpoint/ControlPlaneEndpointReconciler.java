@@ -228,38 +228,38 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
       return UpdateControl.noUpdate();
     }
     EndpointState state = state(endpoint);
-    EndpointFacts snapshot = Objects.requireNonNull(gatherer).gather(endpoint, state.gather());
+    EndpointFacts facts = Objects.requireNonNull(gatherer).gather(endpoint, state.gather());
     if (!endpoint.getSpec().paused()) {
-      nudgeLateNodes(snapshot, state);
+      nudgeLateNodes(facts, state);
       annotations.check(endpoint);
     }
     if (endpoint.isMarkedForDeletion()) {
-      return StatusWriter.writeIfRequested(removeDataPlane(snapshot, state), endpoint, context);
+      return StatusWriter.writeIfRequested(removeDataPlane(facts, state), endpoint, context);
     }
     // Also while paused: without the finalizer a deletion would leave the data plane behind.
     remover.updateFinalizer(endpoint);
     // First, because other checks may object to a mistaken edit without naming the cause.
-    Verdict edit = EditPolicy.mayApply(snapshot);
+    Verdict edit = EditPolicy.mayApply(facts);
     boolean held = !(edit instanceof Verdict.Allow);
     if (held) {
-      snapshot = gatherer.asServed(snapshot, state.gather());
+      facts = gatherer.asServed(facts, state.gather());
     }
-    EndpointPlan plan = snapshot.plan();
-    ServiceOutcome service = Objects.requireNonNull(serviceKeeper).reconcile(snapshot, false);
-    Verdict verdict = held ? edit : checkGates(snapshot, plan, service);
-    Outcome outcome = applyNextStep(snapshot, state, plan, verdict).with(service);
-    return writeStatus(snapshot, state, outcome, endpoint, context);
+    EndpointPlan plan = facts.plan();
+    ServiceOutcome service = Objects.requireNonNull(serviceKeeper).reconcile(facts, false);
+    Verdict verdict = held ? edit : checkGates(facts, plan, service);
+    Outcome outcome = applyNextStep(facts, state, plan, verdict).with(service);
+    return writeStatus(facts, state, outcome, endpoint, context);
   }
 
   private UpdateControl<ControlPlaneEndpoint> writeStatus(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       EndpointState state,
       Outcome outcome,
       ControlPlaneEndpoint endpoint,
       Context<ControlPlaneEndpoint> context) {
-    UpdateControl<ControlPlaneEndpoint> update = report(snapshot, state, outcome);
+    UpdateControl<ControlPlaneEndpoint> update = report(facts, state, outcome);
     Duration pause =
-        Remover.hasRightFinalizer(endpoint) ? outcome.pause(snapshot) : StatusWriter.AFTER_CONFLICT;
+        Remover.hasRightFinalizer(endpoint) ? outcome.pause(facts) : StatusWriter.AFTER_CONFLICT;
     long millis = Math.min(pause.toMillis(), update.getScheduleDelay().orElse(Long.MAX_VALUE));
     return StatusWriter.writeIfRequested(update.rescheduleAfter(millis), endpoint, context);
   }
@@ -276,47 +276,47 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   }
 
   private UpdateControl<ControlPlaneEndpoint> report(
-      EndpointFacts snapshot, EndpointState state, Outcome outcome) {
-    answerDrainGuard(snapshot, node -> DrainProgress.of(snapshot, outcome, node));
-    return reporter.report(snapshot, state.report(), outcome);
+      EndpointFacts facts, EndpointState state, Outcome outcome) {
+    answerDrainGuard(facts, node -> DrainProgress.of(facts, outcome, node));
+    return reporter.report(facts, state.report(), outcome);
   }
 
-  private void answerDrainGuard(EndpointFacts snapshot, Function<String, Progress> progress) {
-    String node = snapshot.drain().permit().orElse(null);
+  private void answerDrainGuard(EndpointFacts facts, Function<String, Progress> progress) {
+    String node = facts.drain().permit().orElse(null);
     if (node != null) {
       dependencies
           .observer()
           .drains()
-          .put(snapshot.name(), node, new Answer(progress.apply(node), snapshot.now()));
+          .put(facts.name(), node, new Answer(progress.apply(node), facts.now()));
     }
   }
 
-  private void nudgeLateNodes(EndpointFacts snapshot, EndpointState state) {
+  private void nudgeLateNodes(EndpointFacts facts, EndpointState state) {
     state
         .reminders()
-        .due(Reminders.late(snapshot.nodeConfigs(), snapshot.running()))
-        .forEach(node -> applier.nudges().agent(snapshot, node));
+        .due(Reminders.late(facts.nodeConfigs(), facts.running()))
+        .forEach(node -> applier.nudges().agent(facts, node));
     state
         .serverReminders()
-        .due(ServerListUpdate.of(snapshot, ServerList.NONE).late())
-        .forEach(node -> applier.nudges().loadBalancers(snapshot, node));
+        .due(ServerListUpdate.of(facts, ServerList.NONE).late())
+        .forEach(node -> applier.nudges().loadBalancers(facts, node));
   }
 
-  private Verdict checkGates(EndpointFacts snapshot, EndpointPlan plan, ServiceOutcome service) {
+  private Verdict checkGates(EndpointFacts facts, EndpointPlan plan, ServiceOutcome service) {
     return Verdict.strictest(
         List.of(
             // This check comes first: waiting for agents starts them, and they need ports.
-            snapshot.numbers(),
-            secretIsWritten(snapshot.name()),
+            facts.numbers(),
+            secretIsWritten(facts.name()),
             service.mayDropAddresses(),
-            AddressConflicts.noKubeletTookOurs(snapshot),
-            EndpointPolicy.mayServe(snapshot),
-            PortPolicy.slotIsFree(snapshot),
-            dependencies.images().mayRun(snapshot.name(), snapshot.spec()),
-            dataPlane.provider(snapshot.spec()).mayServe(snapshot),
-            snapshot.shrink().verdict(),
-            LastBackend.mayLeave(snapshot, plan),
-            AddressConflicts.nobodyHasNewOnes(snapshot)));
+            AddressConflicts.noKubeletTookOurs(facts),
+            EndpointPolicy.mayServe(facts),
+            PortPolicy.slotIsFree(facts),
+            dependencies.images().mayRun(facts.name(), facts.spec()),
+            dataPlane.provider(facts.spec()).mayServe(facts),
+            facts.shrink().verdict(),
+            LastBackend.mayLeave(facts, plan),
+            AddressConflicts.nobodyHasNewOnes(facts)));
   }
 
   private Verdict secretIsWritten(String name) {
@@ -330,106 +330,93 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
 
   /** Does one step of the removal, or nothing if only other controllers' finalizers are left. */
   private UpdateControl<ControlPlaneEndpoint> removeDataPlane(
-      EndpointFacts snapshot, EndpointState state) {
+      EndpointFacts facts, EndpointState state) {
     ServiceOutcome service =
-        Remover.removes(snapshot.endpoint())
-            ? Objects.requireNonNull(serviceKeeper).reconcile(snapshot, true)
+        Remover.removes(facts.endpoint())
+            ? Objects.requireNonNull(serviceKeeper).reconcile(facts, true)
             : ServiceOutcome.OFF;
     Optional<String> waiting =
         service.inUse()
             ? Optional.of("Removing: " + service.waiting())
             : remover.removeNext(
-                snapshot,
+                facts,
                 state.removal(),
-                dataPlane.settingsOnRemoval(snapshot),
-                dataPlane.running(snapshot));
+                dataPlane.settingsOnRemoval(facts),
+                dataPlane.running(facts));
     if (waiting.isEmpty()) {
-      answerDrainGuard(snapshot, node -> Progress.LEFT);
+      answerDrainGuard(facts, node -> Progress.LEFT);
       return UpdateControl.noUpdate();
     }
     EndpointReason reason =
-        snapshot.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
+        facts.spec().paused() ? EndpointReason.PAUSED_BY_USER : EndpointReason.REMOVING;
     var step = new RolloutStep.Wait(reason, waiting.get());
-    return report(
-            snapshot, state, new Outcome(snapshot.plan(), Rendering.NONE, step, null, service))
+    return report(facts, state, new Outcome(facts.plan(), Rendering.NONE, step, null, service))
         .rescheduleAfter(WHILE_REMOVING);
   }
 
   /** Decides the next step, and applies it unless the verdict or spec.paused forbids that. */
   private Outcome applyNextStep(
-      EndpointFacts snapshot, EndpointState state, EndpointPlan plan, Verdict verdict) {
+      EndpointFacts facts, EndpointState state, EndpointPlan plan, Verdict verdict) {
     boolean refused = plan.slot() < 0 || verdict instanceof Verdict.Reject;
-    Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(snapshot, plan);
-    if (refused || NextStep.waits(verdict, snapshot)) {
+    Rendering rendering = refused ? Rendering.NONE : dataPlane.rendering(facts, plan);
+    if (refused || NextStep.waits(verdict, facts)) {
       // The numbers are not claimed, because another endpoint may have them.
       return new NextStep(
-              dataPlane.provider(snapshot.spec()),
-              snapshot,
-              state.rollout(),
-              plan,
-              rendering,
-              Map.of())
+              dataPlane.provider(facts.spec()), facts, state.rollout(), plan, rendering, Map.of())
           .after(verdict, Set.of());
     }
     ChildSettings settings =
         state
             .leavingNodes()
-            .keepPods(dataPlane.settings(snapshot, plan), snapshot, dependencies.observer()::ask);
+            .keepPods(dataPlane.settings(facts, plan), facts, dependencies.observer()::ask);
     Map<Component, Workload> wanted =
-        dataPlane.workloads(snapshot, state.workloads(), plan, rendering, settings);
+        dataPlane.workloads(facts, state.workloads(), plan, rendering, settings);
     Map<Component, String> templates = new TreeMap<>();
     wanted.forEach((component, objects) -> templates.put(component, objects.templateHash()));
     var next =
         new NextStep(
-            dataPlane.provider(snapshot.spec()),
-            snapshot,
-            state.rollout(),
-            plan,
-            rendering,
-            templates);
-    Set<Component> damaged = state.drift().damaged(snapshot, wanted);
-    if (snapshot.spec().paused()) {
+            dataPlane.provider(facts.spec()), facts, state.rollout(), plan, rendering, templates);
+    Set<Component> damaged = state.drift().damaged(facts, wanted);
+    if (facts.spec().paused()) {
       return next.instead(next.after(verdict, damaged).step().paused());
     }
-    Outcome outcome =
-        next.after(verdict, damaged, component -> dryRun(snapshot, wanted, component));
-    Optional<String> other = allocations.claim(snapshot.name(), plan.allocation());
+    Outcome outcome = next.after(verdict, damaged, component -> dryRun(facts, wanted, component));
+    Optional<String> other = allocations.claim(facts.name(), plan.allocation());
     if (other.isPresent()) {
-      return next.instead(numbersTaken(snapshot.name(), other.get()));
+      return next.instead(numbersTaken(facts.name(), other.get()));
     }
     applier.apply(
-        snapshot,
+        facts,
         state.drift(),
         state.plannedMoves(),
         settings,
         plan.allocation(),
         wanted,
         outcome.step());
-    if (outcome.step() instanceof RolloutStep.WriteConfig w
-        && snapshot.former().kubeVip() == null) {
-      recordAdoption(snapshot, w.node());
+    if (outcome.step() instanceof RolloutStep.WriteConfig w && facts.former().kubeVip() == null) {
+      recordAdoption(facts, w.node());
     }
     return outcome;
   }
 
   private Verdict dryRun(
-      EndpointFacts snapshot, Map<Component, Workload> wanted, Component component) {
-    DaemonSet live = snapshot.daemonSets().get(component);
+      EndpointFacts facts, Map<Component, Workload> wanted, Component component) {
+    DaemonSet live = facts.daemonSets().get(component);
     return dryRuns.mayReplacePodOf(
         live != null ? live : Objects.requireNonNull(wanted.get(component)).daemonSet());
   }
 
   /** Records an Event for each virtual IP that the node had before Mainstay and keeps. */
-  private void recordAdoption(EndpointFacts snapshot, String node) {
-    snapshot.former().nodes().keySet().stream()
-        .filter(address -> snapshot.former().of(address).contains(node))
-        .filter(address -> !snapshot.served().contains(address))
+  private void recordAdoption(EndpointFacts facts, String node) {
+    facts.former().nodes().keySet().stream()
+        .filter(address -> facts.former().of(address).contains(node))
+        .filter(address -> !facts.served().contains(address))
         .forEach(
             address ->
                 dependencies
                     .events()
                     .normal(
-                        snapshot.endpoint(),
+                        facts.endpoint(),
                         EndpointReason.ADOPTED,
                         "Virtual IP %s is already on node %s; keepalived takes it over there."
                             .formatted(address, node)));

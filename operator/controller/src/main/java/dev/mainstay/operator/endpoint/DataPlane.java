@@ -69,9 +69,9 @@ record DataPlane(
   }
 
   /** The one that moves them now. kube-vip counts as soon as an agent keeps an address for it. */
-  Provider running(EndpointFacts snapshot) {
-    return snapshot.runsFurther() || snapshot.keepsAddress()
-        ? kubeVip(snapshot.spec())
+  Provider running(EndpointFacts facts) {
+    return facts.runsFurther() || facts.keepsAddress()
+        ? kubeVip(facts.spec())
         : new KeepalivedProvider();
   }
 
@@ -82,13 +82,12 @@ record DataPlane(
         : new BgpProvider(images.kubeVip(), bgp);
   }
 
-  Rendering rendering(EndpointFacts snapshot, EndpointPlan plan) {
+  Rendering rendering(EndpointFacts facts, EndpointPlan plan) {
     return new Rendering(
         plan.backends().isEmpty() ? "" : HaproxyRenderer.render(plan),
         new ServerList(plan.backends()),
-        provider(snapshot.spec())
-            .texts(
-                snapshot, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(snapshot))));
+        provider(facts.spec())
+            .texts(facts, plan.withKubeletNeedsAddress(ColdStart.kubeletNeedsAddress(facts))));
   }
 
   /**
@@ -96,16 +95,16 @@ record DataPlane(
    * no API server.
    */
   Map<Component, Workload> workloads(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       Cache cache,
       EndpointPlan plan,
       Rendering rendering,
       ChildSettings settings) {
-    ControlPlaneEndpointSpec spec = snapshot.spec();
+    ControlPlaneEndpointSpec spec = facts.spec();
     var lb =
         new LbDaemonSet.Settings(
             images.loadBalancer(spec), spec.loadBalancer().maxConnections(), ca.get());
-    boolean keepalived = runsKeepalived(snapshot);
+    boolean keepalived = runsKeepalived(facts);
     List<Object> inputs = List.of(plan, rendering, settings, lb, keepalived);
     if (!cache.inputs.equals(inputs)) {
       cache.workloads = workloads(plan, rendering, settings, lb, keepalived);
@@ -138,21 +137,21 @@ record DataPlane(
   }
 
   /** Settings of the pods on nodes that should run VRRP, and on nodes that still do. */
-  ChildSettings settings(EndpointFacts snapshot, EndpointPlan plan) {
+  ChildSettings settings(EndpointFacts facts, EndpointPlan plan) {
     Set<String> seated = new TreeSet<>(plan.candidates());
-    seated.addAll(snapshot.nodeConfigs().keySet());
-    return settings(snapshot, plan.slot(), seated);
+    seated.addAll(facts.nodeConfigs().keySet());
+    return settings(facts, plan.slot(), seated);
   }
 
   /** Settings for an endpoint that is being removed: no node keeps its pods. */
-  ChildSettings settingsOnRemoval(EndpointFacts snapshot) {
-    return settings(snapshot, snapshot.allocation().slot(), Set.of());
+  ChildSettings settingsOnRemoval(EndpointFacts facts) {
+    return settings(facts, facts.allocation().slot(), Set.of());
   }
 
-  private ChildSettings settings(EndpointFacts snapshot, int slot, Set<String> seated) {
-    ControlPlaneEndpointSpec spec = snapshot.spec();
+  private ChildSettings settings(EndpointFacts facts, int slot, Set<String> seated) {
+    ControlPlaneEndpointSpec spec = facts.spec();
     return new ChildSettings(
-        snapshot.name(),
+        facts.name(),
         namespace,
         slot,
         images.vip(spec),
@@ -161,18 +160,18 @@ record DataPlane(
         pullSecrets,
         seLinuxType,
         pagePort,
-        snapshot.cluster().layout());
+        facts.cluster().layout());
   }
 
   /**
    * Also while the nodes change to kube-vip, until the last keepalived has given its addresses up.
    */
-  private static boolean runsKeepalived(EndpointFacts snapshot) {
-    return snapshot.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
+  private static boolean runsKeepalived(EndpointFacts facts) {
+    return facts.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
         || NodeConfig.any(
-            snapshot.nodeConfigs().values(),
+            facts.nodeConfigs().values(),
             config ->
-                snapshot.addresses().stream()
+                facts.addresses().stream()
                     .anyMatch(a -> config.vrrp(a).isPresent() || config.keeps(a)));
   }
 }

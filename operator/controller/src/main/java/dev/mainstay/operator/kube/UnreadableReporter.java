@@ -56,7 +56,7 @@ public record UnreadableReporter(KubernetesClient client, EventRecorder events, 
         .filter(type -> !VERDICT.containsKey(type))
         .filter(type -> before.stream().anyMatch(old -> old.type().equals(type.text())))
         .forEach(type -> conditions.put(type, ConditionStatus.UNKNOWN, REASON, NOT_CHECKED));
-    VERDICT.forEach((type, truth) -> conditions.put(type, truth, REASON, message));
+    VERDICT.forEach((type, status) -> conditions.put(type, status, REASON, message));
     // Nobody would renew a later release's conditions, and they count towards the CRD's limit.
     return conditions.toList().stream().filter(c -> c.reason().equals(REASON.text())).toList();
   }

@@ -45,7 +45,7 @@ public final class PoolMetrics {
       state.holdings().stream()
           .filter(
               holding ->
-                  !state.pool().borrows() && holding.line().truth() != ConditionStatus.UNKNOWN)
+                  !state.pool().borrows() && holding.line().status() != ConditionStatus.UNKNOWN)
           .forEach(
               h ->
                   held.add(

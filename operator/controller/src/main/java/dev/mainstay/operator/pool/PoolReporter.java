@@ -144,7 +144,7 @@ record PoolReporter(
   }
 
   private void record(HasMetadata object, ConditionResult line) {
-    if (line.truth() == ConditionStatus.TRUE) {
+    if (line.status() == ConditionStatus.TRUE) {
       events.normal(object, line.reason(), line.message());
     } else {
       events.warning(object, line.reason(), line.message());

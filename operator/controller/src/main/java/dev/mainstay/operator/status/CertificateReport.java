@@ -86,7 +86,7 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
         expired
             ? "CERTIFICATES HAVE EXPIRED, so new connections that need them fail. "
             : "CERTIFICATES EXPIRE SOON. ";
-    return line.truth() == ConditionStatus.FALSE
+    return line.status() == ConditionStatus.FALSE
         ? Optional.of(headline + line.message())
         : Optional.empty();
   }

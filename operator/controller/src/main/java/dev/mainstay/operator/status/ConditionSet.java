@@ -29,17 +29,17 @@ public final class ConditionSet {
    * message.
    */
   public ConditionSet put(
-      ConditionType type, ConditionStatus truth, Reason reason, String message) {
+      ConditionType type, ConditionStatus status, Reason reason, String message) {
     Condition old = byType.get(type.text());
     String since =
-        old != null && old.status().equals(truth.text())
+        old != null && old.status().equals(status.text())
             ? old.lastTransitionTime()
             : Timestamps.format(clock.instant());
     byType.put(
         type.text(),
         new Condition(
             type.text(),
-            truth.text(),
+            status.text(),
             reason.text(),
             Excerpt.cut(message, MAX_MESSAGE),
             generation,
@@ -48,7 +48,7 @@ public final class ConditionSet {
   }
 
   public ConditionSet put(ConditionType type, ConditionResult line) {
-    return put(type, line.truth(), line.reason(), line.message());
+    return put(type, line.status(), line.reason(), line.message());
   }
 
   /** Whether the condition is already True or False for the current generation of the object. */

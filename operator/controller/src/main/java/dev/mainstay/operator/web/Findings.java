@@ -54,7 +54,7 @@ final class Findings {
               node -> EndpointFindings.of(node).map(one -> dead.test(node) ? one.asEffect() : one))
           .forEach(found::add);
     }
-    if (page.components().truth() == ConditionStatus.FALSE) {
+    if (page.components().status() == ConditionStatus.FALSE) {
       var down =
           Finding.of(
               Mark.WARNING,
@@ -62,7 +62,7 @@ final class Findings {
               page.components().message());
       found.add(anyDead ? down.asEffect() : down);
     }
-    if (certificates.truth() == ConditionStatus.FALSE
+    if (certificates.status() == ConditionStatus.FALSE
         && certificates.reason() != EndpointReason.CERTIFICATE_EXPIRED) {
       found.add(Finding.of(Mark.WARNING, "Certificates expire soon.", certificates.message()));
     }

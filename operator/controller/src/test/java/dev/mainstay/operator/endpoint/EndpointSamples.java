@@ -33,8 +33,8 @@ public final class EndpointSamples {
     return new NodeReport(node, List.of(vrrp), null, twins, List.of(), List.of(), true, null);
   }
 
-  public static EndpointView view(NodeObservation sight) {
-    return new EndpointView(Map.of(), Map.of(sight.node(), sight), List.of());
+  public static EndpointView view(NodeObservation observation) {
+    return new EndpointView(Map.of(), Map.of(observation.node(), observation), List.of());
   }
 
   public static ControlPlaneEndpointStatus status(FailoverStatus failover, Condition... all) {

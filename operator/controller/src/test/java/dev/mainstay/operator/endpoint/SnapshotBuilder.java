@@ -60,7 +60,7 @@ public final class SnapshotBuilder {
   private final ControlPlaneEndpoint endpoint = new ControlPlaneEndpoint();
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Node> others = new ArrayList<>();
-  private final Map<String, NodeObservation> sights = new TreeMap<>();
+  private final Map<String, NodeObservation> observations = new TreeMap<>();
   private final Map<IpAddress, AddressView> answers = new TreeMap<>();
   private final List<IpAddress> apiServers = new ArrayList<>();
   private final List<Other> older = new ArrayList<>();
@@ -165,8 +165,8 @@ public final class SnapshotBuilder {
     return sight(new NodeObservation(node, report, NOW, 0));
   }
 
-  public SnapshotBuilder sight(NodeObservation sight) {
-    sights.put(sight.node(), sight);
+  public SnapshotBuilder sight(NodeObservation observation) {
+    observations.put(observation.node(), observation);
     return this;
   }
 
@@ -346,7 +346,7 @@ public final class SnapshotBuilder {
     Map<IpAddress, PortCheck> ports = new TreeMap<>();
     SpecValues.addresses(endpoint.getSpec())
         .forEach(a -> ports.put(a, new PortCheck(endpoint.getSpec().port(), clientPort, false)));
-    var view = new EndpointView(answers, sights, List.of(), ports, refusedCertificates);
+    var view = new EndpointView(answers, observations, List.of(), ports, refusedCertificates);
     List<IpAddress> addresses =
         endpoint.getSpec().routed() ? List.of() : SpecValues.addresses(endpoint.getSpec());
     return new EndpointFacts(

@@ -50,9 +50,9 @@ class CertificateReportTest {
     var damaged = CertificateDate.unreadable("admin.conf", "cp-2");
     var expiring = date(Kind.API_SERVER, "cp-1", 365, 3);
 
-    assertThat(report(List.of(GOOD, damaged)).line().truth()).isEqualTo(ConditionStatus.UNKNOWN);
+    assertThat(report(List.of(GOOD, damaged)).line().status()).isEqualTo(ConditionStatus.UNKNOWN);
     assertThat(report(List.of(GOOD, damaged)).table()).containsPattern("cp-2 +not readable");
-    assertThat(report(List.of(expiring, damaged)).line().truth()).isEqualTo(ConditionStatus.FALSE);
+    assertThat(report(List.of(expiring, damaged)).line().status()).isEqualTo(ConditionStatus.FALSE);
   }
 
   @Test
@@ -65,12 +65,12 @@ class CertificateReportTest {
 
   @ParameterizedTest
   @CsvSource({"300, UNKNOWN", "-1, FALSE"})
-  void rememberedDateWarnsButProvesNothing(int left, ConditionStatus truth) {
+  void rememberedDateWarnsButProvesNothing(int left, ConditionStatus status) {
     // When
     CertificateReport report = report(List.of(date(Kind.API_SERVER, "cp-1", 365, left)), "cp-1");
 
     // Then
-    assertThat(report.line().truth()).isEqualTo(truth);
+    assertThat(report.line().status()).isEqualTo(status);
     assertThat(report.table()).contains("cp-1 (as last seen)", "cp-1 (no answer)");
   }
 

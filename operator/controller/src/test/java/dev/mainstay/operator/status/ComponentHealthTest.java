@@ -28,7 +28,7 @@ class ComponentHealthTest {
     ConditionResult line = ComponentSamples.schedulers(states).line();
 
     // Then
-    assertThat(line.truth()).isEqualTo(status);
+    assertThat(line.status()).isEqualTo(status);
     assertThat(line.message()).startsWith("kube-scheduler " + message);
   }
 

@@ -229,14 +229,14 @@ class HtmlPageTest {
   }
 
   private static StatusView view(List<EtcdReport> topologies) {
-    var sights = new TreeMap<String, NodeObservation>();
-    sights.put("cp-1", new NodeObservation("cp-1", null, null, 9));
-    sights.put("cp-2", new NodeObservation("cp-2", report("cp-2", true), NOW, 0));
-    sights.put("cp-3", new NodeObservation("cp-3", report("cp-3", false), NOW, 0));
+    var observations = new TreeMap<String, NodeObservation>();
+    observations.put("cp-1", new NodeObservation("cp-1", null, null, 9));
+    observations.put("cp-2", new NodeObservation("cp-2", report("cp-2", true), NOW, 0));
+    observations.put("cp-3", new NodeObservation("cp-3", report("cp-3", false), NOW, 0));
     var seen =
         new EndpointView(
             Map.of(VIP, new AddressView("cp-2", true, NOW, null)),
-            sights,
+            observations,
             List.of(new Transition(VIP, "cp-1", "cp-2", NOW.minusSeconds(60), 250, 9, "cp-3")));
     String earlier = NOW.minusSeconds(9000).toString();
     var switchover =

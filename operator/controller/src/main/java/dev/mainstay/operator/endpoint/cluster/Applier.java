@@ -62,15 +62,11 @@ public final class Applier {
   }
 
   private void deleteOldHolderPod(
-      EndpointFacts snapshot,
-      PlannedMoves moves,
-      boolean planned,
-      String node,
-      @Nullable String pod) {
+      EndpointFacts facts, PlannedMoves moves, boolean planned, String node, @Nullable String pod) {
     if (planned) {
-      moves.recordReplacement(node, snapshot.now());
+      moves.recordReplacement(node, facts.now());
     }
-    log(snapshot, node, "pod %s deleted, another node has its Lease", String.valueOf(pod));
+    log(facts, node, "pod %s deleted, another node has its Lease", String.valueOf(pod));
     client.pods().inNamespace(namespace).withName(pod).delete();
   }
 
@@ -79,45 +75,45 @@ public final class Applier {
    * Throws KubernetesClientException if the API server refuses; the same step is tried again.
    */
   public void apply(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       Drift drift,
       PlannedMoves moves,
       ChildSettings settings,
       Allocation allocation,
       Map<Component, Workload> wanted,
       RolloutStep step) {
-    if (snapshot.keepsAddress()) {
-      moves.recordProviderChange(snapshot.now());
+    if (facts.keepsAddress()) {
+      moves.recordProviderChange(facts.now());
     }
     switch (step) {
       case RolloutStep.Apply a ->
-          applyComponent(snapshot, drift, settings, allocation, wanted, a.component());
-      case RolloutStep.Remove r -> delete(snapshot, r.component());
+          applyComponent(facts, drift, settings, allocation, wanted, a.component());
+      case RolloutStep.Remove r -> delete(facts, r.component());
       case EndPredecessor e -> {
-        moves.recordProviderChange(snapshot.now());
-        leases.take(snapshot.name(), e.components());
-        e.components().forEach(component -> delete(snapshot, component));
+        moves.recordProviderChange(facts.now());
+        leases.take(facts.name(), e.components());
+        e.components().forEach(component -> delete(facts, component));
       }
       case RolloutStep.ReplacePod r -> {
         if (!r.component().balances()) {
-          moves.recordReplacement(r.node(), snapshot.now());
+          moves.recordReplacement(r.node(), facts.now());
         }
-        log(snapshot, r.node(), "pod %s deleted, its replacement uses the new template", r.pod());
+        log(facts, r.node(), "pod %s deleted, its replacement uses the new template", r.pod());
         client.pods().inNamespace(namespace).withName(r.pod()).delete();
       }
       case RolloutStep.WriteConfig w -> {
-        if (providers.of(snapshot.spec(), w.text()).getsLeasesBack()) {
-          leases.giveBack(snapshot.name());
+        if (providers.of(facts.spec(), w.text()).getsLeasesBack()) {
+          leases.giveBack(facts.name());
         }
-        writeConfigs(snapshot, settings, allocation, Map.of(w.node(), w.text()));
+        writeConfigs(facts, settings, allocation, Map.of(w.node(), w.text()));
       }
-      case RolloutStep.RestoreConfigs r -> writeConfigs(snapshot, settings, allocation, r.texts());
+      case RolloutStep.RestoreConfigs r -> writeConfigs(facts, settings, allocation, r.texts());
       case RolloutStep.RemoveConfig r -> {
-        Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
+        Map<String, String> files = new TreeMap<>(facts.nodeConfigs());
         files.remove(r.node());
-        log(snapshot, r.node(), "keepalived configuration removed%s", "");
+        log(facts, r.node(), "keepalived configuration removed%s", "");
         String key = ConfigMaps.vipKey(r.node());
-        applyIfUnchanged(snapshot, ConfigMaps.vip(settings, files, text(allocation)))
+        applyIfUnchanged(facts, ConfigMaps.vip(settings, files, text(allocation)))
             .ifPresent(
                 left -> {
                   if (left.getData() != null && left.getData().containsKey(key)) {
@@ -128,7 +124,7 @@ public final class Applier {
                             PatchContext.of(PatchType.JSON_MERGE),
                             "{\"data\":{\"%s\":null}}".formatted(key));
                   }
-                  nudges.agent(snapshot, r.node());
+                  nudges.agent(facts, r.node());
                 });
       }
       case PassLeases p ->
@@ -140,25 +136,25 @@ public final class Applier {
                           .ifPresent(
                               node ->
                                   deleteOldHolderPod(
-                                      snapshot, moves, p.planned(), node, pods.get(node))));
+                                      facts, moves, p.planned(), node, pods.get(node))));
       case VacantAddresses.Take t -> {
-        LOG.atWarn().addKeyValue("name", snapshot.name()).log(t.text());
-        writeConfigs(snapshot, settings, allocation, t.texts());
+        LOG.atWarn().addKeyValue("name", facts.name()).log(t.text());
+        writeConfigs(facts, settings, allocation, t.texts());
       }
       case WriteServers w -> {
         LOG.atInfo()
-            .addKeyValue("name", snapshot.name())
+            .addKeyValue("name", facts.name())
             .log("list of API servers written: {}", String.join(", ", w.list().names()));
-        if (applyAsRead(snapshot, w.list().configMap(settings)).isPresent()) {
-          snapshot.nodes().keySet().forEach(node -> nudges.loadBalancers(snapshot, node));
+        if (applyAsRead(facts, w.list().configMap(settings)).isPresent()) {
+          facts.nodes().keySet().forEach(node -> nudges.loadBalancers(facts, node));
         }
       }
       case RolloutStep.Other o ->
           throw new IllegalStateException("not a step of an endpoint: " + o);
       case RolloutStep.HandOver h -> {}
-      case RolloutStep.Wait w -> prune(snapshot, wanted);
-      case RolloutStep.Stop s -> prune(snapshot, wanted);
-      case RolloutStep.Done d -> prune(snapshot, wanted);
+      case RolloutStep.Wait w -> prune(facts, wanted);
+      case RolloutStep.Stop s -> prune(facts, wanted);
+      case RolloutStep.Done d -> prune(facts, wanted);
     }
   }
 
@@ -166,27 +162,27 @@ public final class Applier {
    * Deletes configurations that nothing names. A configuration that is gone already causes no
    * error.
    */
-  private void prune(EndpointFacts snapshot, Map<Component, Workload> wanted) {
-    for (String name : OldConfigs.of(snapshot, wanted.values())) {
+  private void prune(EndpointFacts facts, Map<Component, Workload> wanted) {
+    for (String name : OldConfigs.of(facts, wanted.values())) {
       LOG.atInfo()
-          .addKeyValue("name", snapshot.name())
+          .addKeyValue("name", facts.name())
           .log("configuration {} deleted, no pod or template references it", name);
       client.configMaps().inNamespace(namespace).withName(name).delete();
     }
   }
 
   private void writeConfigs(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       ChildSettings settings,
       Allocation allocation,
       Map<String, String> texts) {
-    Map<String, String> files = new TreeMap<>(snapshot.nodeConfigs());
+    Map<String, String> files = new TreeMap<>(facts.nodeConfigs());
     files.putAll(texts);
     texts.forEach(
         (node, text) ->
-            log(snapshot, node, "keepalived configuration %s written", ConfigHash.of(text)));
-    if (applyIfUnchanged(snapshot, ConfigMaps.vip(settings, files, text(allocation))).isPresent()) {
-      texts.keySet().forEach(node -> nudges.agent(snapshot, node));
+            log(facts, node, "keepalived configuration %s written", ConfigHash.of(text)));
+    if (applyIfUnchanged(facts, ConfigMaps.vip(settings, files, text(allocation))).isPresent()) {
+      texts.keySet().forEach(node -> nudges.agent(facts, node));
     }
   }
 
@@ -195,16 +191,16 @@ public final class Applier {
    * read. Otherwise a leader that was frozen for a while would remove a node that the next leader
    * added. Empty if somebody changed it.
    */
-  private Optional<ConfigMap> applyIfUnchanged(EndpointFacts snapshot, ConfigMap vip) {
-    int firstRouterId = snapshot.spec().haproxyKeepalived().virtualRouterId();
+  private Optional<ConfigMap> applyIfUnchanged(EndpointFacts facts, ConfigMap vip) {
+    int firstRouterId = facts.spec().haproxyKeepalived().virtualRouterId();
     vip.getMetadata().getAnnotations().put(Labels.FIRST_ROUTER_ID, String.valueOf(firstRouterId));
-    return applyAsRead(snapshot, vip);
+    return applyAsRead(facts, vip);
   }
 
   /** Empty if the ConfigMap has changed since the snapshot. */
-  private Optional<ConfigMap> applyAsRead(EndpointFacts snapshot, ConfigMap map) {
+  private Optional<ConfigMap> applyAsRead(EndpointFacts facts, ConfigMap map) {
     String name = map.getMetadata().getName();
-    ConfigMap read = snapshot.configMaps().get(name);
+    ConfigMap read = facts.configMaps().get(name);
     if (read != null) {
       map.getMetadata().setResourceVersion(read.getMetadata().getResourceVersion());
     }
@@ -215,36 +211,35 @@ public final class Applier {
         throw e;
       }
       LOG.atInfo()
-          .addKeyValue("name", snapshot.name())
+          .addKeyValue("name", facts.name())
           .log("{} changed since it was read; retrying in the next reconciliation", name);
       return Optional.empty();
     }
   }
 
   private void applyComponent(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       Drift drift,
       ChildSettings settings,
       Allocation allocation,
       Map<Component, Workload> wanted,
       Component component) {
     if (component.equals(Component.VIP)) {
-      if (applyIfUnchanged(
-              snapshot, ConfigMaps.vip(settings, snapshot.nodeConfigs(), text(allocation)))
+      if (applyIfUnchanged(facts, ConfigMaps.vip(settings, facts.nodeConfigs(), text(allocation)))
           .isEmpty()) {
         return;
       }
     }
-    if (component.further() && !snapshot.runsFurther()) {
+    if (component.further() && !facts.runsFurther()) {
       // It may still have the name of a node from the time before another provider.
-      leases.delete(snapshot.name());
+      leases.delete(facts.name());
     }
     Workload objects = wanted.get(component);
     if (objects == null) {
       throw new IllegalStateException("nothing planned for " + component);
     }
     LOG.atInfo()
-        .addKeyValue("name", snapshot.name())
+        .addKeyValue("name", facts.name())
         .addKeyValue("step", component.text())
         .log("template applied");
     objects.configs().forEach(this::apply);
@@ -252,10 +247,10 @@ public final class Applier {
   }
 
   /** Deletes the DaemonSet of this component, if it exists, and with it its pods. */
-  void delete(EndpointFacts snapshot, Component component) {
-    DaemonSet set = snapshot.daemonSets().get(component);
+  void delete(EndpointFacts facts, Component component) {
+    DaemonSet set = facts.daemonSets().get(component);
     if (set != null) {
-      LOG.atInfo().addKeyValue("name", snapshot.name()).log("{} deleted", component.text());
+      LOG.atInfo().addKeyValue("name", facts.name()).log("{} deleted", component.text());
       client
           .apps()
           .daemonSets()
@@ -286,9 +281,9 @@ public final class Applier {
     }
   }
 
-  private static void log(EndpointFacts snapshot, String node, String text, String detail) {
+  private static void log(EndpointFacts facts, String node, String text, String detail) {
     LOG.atInfo()
-        .addKeyValue("name", snapshot.name())
+        .addKeyValue("name", facts.name())
         .addKeyValue("node", node)
         .log(text.formatted(detail));
   }

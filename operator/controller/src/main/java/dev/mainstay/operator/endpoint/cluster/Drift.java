@@ -42,14 +42,14 @@ public final class Drift {
    * yet which nodes are selected or keep their pods. A DaemonSet that does not exist is not
    * damaged.
    */
-  public Set<Component> damaged(EndpointFacts snapshot, Map<Component, Workload> wanted) {
+  public Set<Component> damaged(EndpointFacts facts, Map<Component, Workload> wanted) {
     Set<Component> damaged = new TreeSet<>();
     wanted.forEach(
         (component, objects) -> {
           boolean configGone =
               objects.configs().stream()
-                  .anyMatch(c -> !snapshot.configMaps().containsKey(c.getMetadata().getName()));
-          DaemonSet live = snapshot.daemonSets().get(component);
+                  .anyMatch(c -> !facts.configMaps().containsKey(c.getMetadata().getName()));
+          DaemonSet live = facts.daemonSets().get(component);
           if (configGone || (live != null && differs(objects.daemonSet(), live))) {
             damaged.add(component);
           }

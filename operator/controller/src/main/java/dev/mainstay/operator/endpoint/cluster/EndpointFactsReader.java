@@ -118,9 +118,9 @@ public final class EndpointFactsReader {
   public EndpointFacts gather(ControlPlaneEndpoint endpoint, GatherMemory memory) {
     probes.peers().refresh(sources.replicaAddresses()); // first, because it may wait
     String name = endpoint.getMetadata().getName();
-    EndpointFacts snapshot =
+    EndpointFacts endpointFacts =
         gather(endpoint, memory, question -> probes.lookups().latest(name, question));
-    for (String node : newlyIpv6Only(snapshot.nodes().values(), memory.withoutIpv4)) {
+    for (String node : newlyIpv6Only(endpointFacts.nodes().values(), memory.withoutIpv4)) {
       LOG.atWarn()
           .addKeyValue("name", name)
           .addKeyValue("node", node)
@@ -129,7 +129,7 @@ public final class EndpointFactsReader {
                   + " only IPv4: it gets no virtual IP and is not used as a backend. Add an IPv4"
                   + " address to its kubelet's --node-ip, or use an IPv6 virtual IP");
     }
-    return snapshot;
+    return endpointFacts;
   }
 
   /** Nodes with only IPv6 that are not among those {@code logged}. They are added there. */
@@ -265,7 +265,7 @@ public final class EndpointFactsReader {
       EndpointView view) {
     Stream<IpAddress> reported =
         view.nodes().values().stream()
-            .flatMap(sight -> Stream.ofNullable(sight.report()))
+            .flatMap(observation -> Stream.ofNullable(observation.report()))
             .flatMap(report -> report.vrrp().stream())
             .map(NodeReport.Vrrp::address);
     Stream<IpAddress> annotated =

@@ -21,18 +21,18 @@ import java.util.stream.Stream;
 final class OldConfigs {
   private OldConfigs() {}
 
-  static List<String> of(EndpointFacts snapshot, Collection<Workload> wanted) {
+  static List<String> of(EndpointFacts facts, Collection<Workload> wanted) {
     Set<String> named = new HashSet<>();
     wanted.stream()
         .flatMap(w -> w.configs().stream())
         .forEach(c -> named.add(c.getMetadata().getName()));
     Stream.concat(
-            snapshot.pods().stream().map(p -> p.getSpec()),
-            snapshot.daemonSets().values().stream().map(d -> d.getSpec().getTemplate().getSpec()))
+            facts.pods().stream().map(p -> p.getSpec()),
+            facts.daemonSets().values().stream().map(d -> d.getSpec().getTemplate().getSpec()))
         .flatMap(OldConfigs::configMaps)
         .forEach(named::add);
     return unnamed(
-        snapshot.configMaps().values().stream()
+        facts.configMaps().values().stream()
             .filter(c -> Boolean.TRUE.equals(c.getImmutable()))
             .filter(c -> c.getMetadata().getCreationTimestamp() != null)
             .map(

@@ -10,17 +10,17 @@ import java.util.function.Predicate;
 /** The {@link Nudge} for an endpoint's pods on one node. */
 public record PodNudges(KubernetesClient client, Clock clock) {
   /** For the pod that reads the node's configuration. */
-  public void agent(EndpointFacts snapshot, String node) {
-    nudge(snapshot, node, Component.VIP::equals);
+  public void agent(EndpointFacts facts, String node) {
+    nudge(facts, node, Component.VIP::equals);
   }
 
   /** For the pods that read the list of API servers. */
-  public void loadBalancers(EndpointFacts snapshot, String node) {
-    nudge(snapshot, node, Component::balances);
+  public void loadBalancers(EndpointFacts facts, String node) {
+    nudge(facts, node, Component::balances);
   }
 
-  private void nudge(EndpointFacts snapshot, String node, Predicate<Component> components) {
-    snapshot.pods().stream()
+  private void nudge(EndpointFacts facts, String node, Predicate<Component> components) {
+    facts.pods().stream()
         .filter(p -> Component.of(p).filter(components).isPresent())
         .filter(p -> node.equals(p.getSpec().getNodeName()))
         .filter(p -> p.getMetadata().getDeletionTimestamp() == null)

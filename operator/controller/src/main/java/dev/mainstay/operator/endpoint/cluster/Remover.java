@@ -103,8 +103,8 @@ public record Remover(
    * @return what is being waited for; empty when nothing is left to do
    */
   public Optional<String> removeNext(
-      EndpointFacts snapshot, RemovalMemory memory, ChildSettings settings, Provider running) {
-    ControlPlaneEndpoint endpoint = snapshot.endpoint();
+      EndpointFacts facts, RemovalMemory memory, ChildSettings settings, Provider running) {
+    ControlPlaneEndpoint endpoint = facts.endpoint();
     if (!endpoint.hasFinalizer(FINALIZER)) {
       return Optional.empty();
     }
@@ -122,37 +122,37 @@ public record Remover(
     Duration age = memory.age.time(true);
     // Until then all addresses would stay on their node.
     if (age.compareTo(Removal.HEARING_LIMIT) < 0
-        && !ClusterUse.isResolved(snapshot.cluster().servers(), snapshot.findings().resolved())) {
+        && !ClusterUse.isResolved(facts.cluster().servers(), facts.findings().resolved())) {
       return Optional.of(
           "Removing: resolving the server name in ConfigMap %s.".formatted(NamedServer.KUBEADM));
     }
-    if (!kept(snapshot).isEmpty() && !running.canLeaveAddress()) {
+    if (!kept(facts).isEmpty() && !running.canLeaveAddress()) {
       return Optional.of(
           ("Removing: waiting, because %s names virtual IP %s, and %s would"
                   + " remove that address. Set spec.deletionPolicy to Orphan, or first make"
                   + " sure that nothing names the address: point the cluster at another server, and"
                   + " run kubectl annotate cpep %s %s-")
               .formatted(
-                  keeper(snapshot),
-                  IpAddress.join(", ", kept(snapshot)),
+                  keeper(facts),
+                  IpAddress.join(", ", kept(facts)),
                   running.name(),
-                  snapshot.name(),
+                  facts.name(),
                   Labels.KEEP));
     }
-    Removal.State state = state(snapshot, age);
+    Removal.State state = state(facts, age);
     Removal.Action action = Removal.next(state);
     return switch (action) {
       case Removal.Action.RemoveConfigs s -> {
         state.holders().stream()
             .filter(s.nodes()::contains)
             .forEach(node -> memory.lastHolder = node);
-        memory.kept = kept(snapshot);
-        removeConfigs(snapshot, settings, s.nodes(), s.mayKeep() ? kept(snapshot) : Set.of());
+        memory.kept = kept(facts);
+        removeConfigs(facts, settings, s.nodes(), s.mayKeep() ? kept(facts) : Set.of());
         yield Optional.of(
             "Removing: stopping keepalived on %s.".formatted(String.join(", ", s.nodes())));
       }
       case Removal.Action.DeleteDaemonSets d -> {
-        d.components().forEach(c -> applier.delete(snapshot, c));
+        d.components().forEach(c -> applier.delete(facts, c));
         yield Optional.of("Removing: deleting the pods.");
       }
       case Removal.Action.DeleteConfigMaps d -> {
@@ -162,49 +162,48 @@ public record Remover(
       }
       case Removal.Action.Wait w -> Optional.of(w.message());
       case Removal.Action.Release r -> {
-        release(snapshot, memory, r.unconfirmed());
+        release(facts, memory, r.unconfirmed());
         yield Optional.empty();
       }
     };
   }
 
   private void removeConfigs(
-      EndpointFacts snapshot, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
-    Map<String, String> left = new TreeMap<>(snapshot.nodeConfigs());
+      EndpointFacts facts, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
+    Map<String, String> left = new TreeMap<>(facts.nodeConfigs());
     left.keySet().removeAll(nodes);
-    log(snapshot, "stopping keepalived on " + String.join(", ", nodes));
-    applier.apply(
-        ConfigMaps.vipOnRemoval(settings, left, applier.text(snapshot.allocation()), kept));
-    nodes.forEach(node -> applier.nudges().agent(snapshot, node));
+    log(facts, "stopping keepalived on " + String.join(", ", nodes));
+    applier.apply(ConfigMaps.vipOnRemoval(settings, left, applier.text(facts.allocation()), kept));
+    nodes.forEach(node -> applier.nudges().agent(facts, node));
   }
 
   /**
    * Virtual IPs that stay on their node, because the cluster would lose its API without them, or
    * the user asks for it.
    */
-  private static Set<IpAddress> kept(EndpointFacts snapshot) {
+  private static Set<IpAddress> kept(EndpointFacts facts) {
     // An edit that was held back has removed an address from the spec only.
-    Set<IpAddress> addresses = new TreeSet<>(snapshot.addresses());
-    addresses.addAll(snapshot.planes().own().addresses());
+    Set<IpAddress> addresses = new TreeSet<>(facts.addresses());
+    addresses.addAll(facts.planes().own().addresses());
     Set<IpAddress> named =
-        ClusterUse.named(addresses, snapshot.cluster().servers(), snapshot.findings().resolved());
-    Consent wish = Consent.of(snapshot, Labels.KEEP);
+        ClusterUse.named(addresses, facts.cluster().servers(), facts.findings().resolved());
+    Consent wish = Consent.of(facts, Labels.KEEP);
     addresses.removeIf(address -> !named.contains(address) && !wish.covers(address.toString()));
     return addresses;
   }
 
-  private static String keeper(EndpointFacts snapshot) {
+  private static String keeper(EndpointFacts facts) {
     return "ConfigMap "
         + NamedServer.KUBEADM
-        + (Consent.of(snapshot, Labels.KEEP).values().isEmpty()
+        + (Consent.of(facts, Labels.KEEP).values().isEmpty()
             ? ""
             : " or the annotation " + Labels.KEEP);
   }
 
-  private void release(EndpointFacts snapshot, RemovalMemory memory, Set<String> unconfirmed) {
-    applier.deleteLeases(snapshot.name());
-    ControlPlaneEndpoint endpoint = snapshot.endpoint();
-    Set<IpAddress> kept = memory.kept.isEmpty() ? kept(snapshot) : memory.kept;
+  private void release(EndpointFacts facts, RemovalMemory memory, Set<String> unconfirmed) {
+    applier.deleteLeases(facts.name());
+    ControlPlaneEndpoint endpoint = facts.endpoint();
+    Set<IpAddress> kept = memory.kept.isEmpty() ? kept(facts) : memory.kept;
     if (!kept.isEmpty()) {
       events.normal(
           endpoint,
@@ -215,7 +214,7 @@ public record Remover(
               .formatted(
                   IpAddress.join(", ", kept),
                   Objects.requireNonNullElse(memory.lastHolder, "that had it last"),
-                  keeper(snapshot)));
+                  keeper(facts)));
     } else if (unconfirmed.isEmpty()) {
       events.normal(
           endpoint,
@@ -230,10 +229,10 @@ public record Remover(
                   + " remove any address found with ip addr del.%s")
               .formatted(
                   String.join(", ", unconfirmed),
-                  snapshot.allocation().slot(),
-                  snapshot.hasIpv6()
+                  facts.allocation().slot(),
+                  facts.hasIpv6()
                       ? " An IPv6 address has no such label: look for "
-                          + IpAddress.join(", ", snapshot.addresses())
+                          + IpAddress.join(", ", facts.addresses())
                           + "."
                       : ""));
     }
@@ -258,16 +257,16 @@ public record Remover(
             Serialization.asJson(Map.of("metadata", metadata)));
   }
 
-  private Removal.State state(EndpointFacts snapshot, Duration age) {
+  private Removal.State state(EndpointFacts facts, Duration age) {
     Set<String> running = new TreeSet<>();
     Set<String> holders = new TreeSet<>();
-    snapshot
+    facts
         .view()
         .nodes()
         .forEach(
-            (node, sight) -> {
+            (node, observation) -> {
               List<NodeReport.Vrrp> vrrp =
-                  sight.fresh(snapshot.now()).map(NodeReport::vrrp).orElse(List.of());
+                  observation.fresh(facts.now()).map(NodeReport::vrrp).orElse(List.of());
               if (!vrrp.isEmpty()) {
                 running.add(node);
               }
@@ -277,26 +276,26 @@ public record Remover(
             });
     Map<Component, Set<String>> pods = new TreeMap<>();
     Set<String> unready = new TreeSet<>();
-    for (Pod pod : snapshot.pods()) {
+    for (Pod pod : facts.pods()) {
       String node = pod.getSpec().getNodeName();
       Optional<Component> component = Component.of(pod);
       if (node == null || component.isEmpty()) {
         continue;
       }
-      if (Optional.ofNullable(snapshot.nodes().get(node)).filter(Node::runsHostPods).isPresent()) {
+      if (Optional.ofNullable(facts.nodes().get(node)).filter(Node::runsHostPods).isPresent()) {
         pods.computeIfAbsent(component.get(), c -> new TreeSet<>()).add(node);
       } else if (!component.get().balances()) {
         unready.add(node);
       }
     }
     return new Removal.State(
-        snapshot.nodeConfigs().keySet(),
+        facts.nodeConfigs().keySet(),
         holders,
         running,
-        snapshot.daemonSets().keySet(),
+        facts.daemonSets().keySet(),
         pods,
         unready,
-        configMaps(snapshot.name()),
+        configMaps(facts.name()),
         age);
   }
 
@@ -317,8 +316,8 @@ public record Remover(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static void log(EndpointFacts snapshot, String text) {
-    log(snapshot.name(), text);
+  private static void log(EndpointFacts facts, String text) {
+    log(facts.name(), text);
   }
 
   private static void log(String name, String text) {

@@ -35,7 +35,9 @@ final class RunningConfigs {
         .filter(Objects::nonNull)
         .forEach(other -> others.computeIfAbsent(other, o -> read(o, sources)));
     Map<String, NodeReport> reports = new TreeMap<>();
-    view.nodes().forEach((node, sight) -> sight.fresh(now).ifPresent(r -> reports.put(node, r)));
+    view.nodes()
+        .forEach(
+            (node, observation) -> observation.fresh(now).ifPresent(r -> reports.put(node, r)));
     boolean awaiting = FormerOwners.isAwaited(written.values());
     return DataPlanes.of(
         read(name, sources), others, new DataPlanes.Agents(written, reports, awaiting), idle);

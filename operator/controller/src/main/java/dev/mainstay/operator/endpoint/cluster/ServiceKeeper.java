@@ -61,27 +61,27 @@ public final class ServiceKeeper {
    *
    * @param removing whether the data plane is being removed
    */
-  public ServiceOutcome reconcile(EndpointFacts snapshot, boolean removing) {
-    Optional<Condition> before = condition(snapshot);
+  public ServiceOutcome reconcile(EndpointFacts facts, boolean removing) {
+    Optional<Condition> before = condition(facts);
     boolean used =
-        snapshot.spec().servesKubernetesService()
-            || snapshot.configMaps().containsKey(KeptPort.CONFIG_MAP);
+        facts.spec().servesKubernetesService()
+            || facts.configMaps().containsKey(KeptPort.CONFIG_MAP);
     if (!used && has(before, EndpointReason.NOT_REQUESTED)) {
       return ServiceOutcome.OFF;
     }
-    if (used && !removing && isAhead(snapshot)) {
+    if (used && !removing && isAhead(facts)) {
       return new ServiceOutcome(
           ConditionResult.unknown(
               "Service default/kubernetes is left as it is until the data plane has the addresses"
                   + " and the port of the spec."),
           false);
     }
-    String oldest = sources.oldestWithService().orElse(snapshot.name());
+    String oldest = sources.oldestWithService().orElse(facts.name());
 
     try {
       return reconcile(
-          family -> ServiceWish.of(snapshot, family, removing, oldest, operatorPort),
-          snapshot.spec().paused(),
+          family -> ServiceWish.of(facts, family, removing, oldest, operatorPort),
+          facts.spec().paused(),
           before);
     } catch (KubernetesClientException e) {
       // A failover must be reported also while etcd elects a leader and requests fail.
@@ -91,7 +91,7 @@ public final class ServiceKeeper {
               || has(before, EndpointReason.NOT_OBSERVED);
       if (nothingToDo
           && !removing
-          && before.orElseThrow().observedGeneration() == snapshot.generation()) {
+          && before.orElseThrow().observedGeneration() == facts.generation()) {
         return new ServiceOutcome(notRead(e), false);
       }
       throw e;
@@ -99,10 +99,9 @@ public final class ServiceKeeper {
   }
 
   /** Whether the spec would send pods to an address or a port that is not served. */
-  private static boolean isAhead(EndpointFacts snapshot) {
-    return !(EditPolicy.mayApply(snapshot) instanceof Verdict.Allow)
-        || snapshot.planes().own().ports().stream()
-            .anyMatch(port -> port != snapshot.spec().port());
+  private static boolean isAhead(EndpointFacts facts) {
+    return !(EditPolicy.mayApply(facts) instanceof Verdict.Allow)
+        || facts.planes().own().ports().stream().anyMatch(port -> port != facts.spec().port());
   }
 
   private synchronized ServiceOutcome reconcile(
@@ -171,10 +170,8 @@ public final class ServiceKeeper {
     return Duration.ofNanos(nanos.getAsLong() - time);
   }
 
-  private static Optional<Condition> condition(EndpointFacts snapshot) {
-    return Optional.ofNullable(snapshot.status())
-        .map(ControlPlaneEndpointStatus::conditions)
-        .stream()
+  private static Optional<Condition> condition(EndpointFacts facts) {
+    return Optional.ofNullable(facts.status()).map(ControlPlaneEndpointStatus::conditions).stream()
         .flatMap(List::stream)
         .filter(c -> c.type().equals(ConditionType.SERVICE_USES_ENDPOINT.text()))
         .findFirst();

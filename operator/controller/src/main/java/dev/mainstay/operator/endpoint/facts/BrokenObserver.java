@@ -32,7 +32,7 @@ record BrokenObserver(
     return answers;
   }
 
-  /** What this replica adds to the others' sights. Their answers must not count twice. */
+  /** What this replica adds to the others' observations. Their answers must not count twice. */
   HolderObservation contribution(HolderObservation corrected) {
     Map<IpAddress, String> answers = new TreeMap<>(corrected.answers());
     answers.keySet().removeIf(address -> answerToPeers(address).isPresent());

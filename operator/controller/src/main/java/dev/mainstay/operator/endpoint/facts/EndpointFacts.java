@@ -186,8 +186,8 @@ public record EndpointFacts(
   }
 
   private static NodeFacts facts(Node node, EndpointView view) {
-    NodeObservation sight = view.nodes().get(node.name());
-    NodeReport report = sight == null ? null : sight.report();
+    NodeObservation observation = view.nodes().get(node.name());
+    NodeReport report = observation == null ? null : observation.report();
     return new NodeFacts(
         node.name(),
         node.internalIps(),
@@ -272,17 +272,19 @@ public record EndpointFacts(
     return holders.anySilent()
         || view.addresses().values().stream().anyMatch(answer -> answer.stuck(now))
         || view.nodes().values().stream()
-            .filter(sight -> nodes.containsKey(sight.node()) && sight.fresh(now).isPresent())
-            .anyMatch(sight -> sight.failures() > 0);
+            .filter(
+                observation ->
+                    nodes.containsKey(observation.node()) && observation.fresh(now).isPresent())
+            .anyMatch(observation -> observation.failures() > 0);
   }
 
   static Map<String, NodeReport> reports(Set<String> nodes, EndpointView view, Instant now) {
     Map<String, NodeReport> reports = new TreeMap<>();
     view.nodes()
         .forEach(
-            (node, sight) -> {
+            (node, observation) -> {
               if (nodes.contains(node)) {
-                sight.fresh(now).ifPresent(report -> reports.put(node, report));
+                observation.fresh(now).ifPresent(report -> reports.put(node, report));
               }
             });
     return reports;

@@ -107,9 +107,9 @@ public record FormerOwners(
     Map<String, NodeReport> reports = new TreeMap<>();
     view.nodes()
         .forEach(
-            (node, sight) -> {
-              NodeReport report = sight.report();
-              if (selected.containsKey(node) && report != null && sight.failures() == 0) {
+            (node, observation) -> {
+              NodeReport report = observation.report();
+              if (selected.containsKey(node) && report != null && observation.failures() == 0) {
                 reports.put(node, report);
               }
             });

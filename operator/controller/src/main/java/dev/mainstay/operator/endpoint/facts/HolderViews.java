@@ -30,18 +30,19 @@ public record HolderViews(
     Set<String> heard,
     boolean leased) {
 
-  /** Joins what the replicas see; {@code sights} by node of the replica. */
-  static HolderViews of(IpAddress address, Map<String, HolderObservation> sights, boolean leased) {
+  /** Joins what the replicas see; {@code observations} by node of the replica. */
+  static HolderViews of(
+      IpAddress address, Map<String, HolderObservation> observations, boolean leased) {
     Set<String> claims = new TreeSet<>();
     Set<String> kernels = new TreeSet<>();
     Set<String> heard = new TreeSet<>();
     Map<String, String> network = new TreeMap<>();
-    sights.forEach(
-        (observer, sight) -> {
-          claims.addAll(sight.claims().getOrDefault(address, Set.of()));
-          kernels.addAll(sight.kernels().getOrDefault(address, Set.of()));
-          heard.addAll(sight.heard());
-          String holder = sight.answers().get(address);
+    observations.forEach(
+        (observer, observation) -> {
+          claims.addAll(observation.claims().getOrDefault(address, Set.of()));
+          kernels.addAll(observation.kernels().getOrDefault(address, Set.of()));
+          heard.addAll(observation.heard());
+          String holder = observation.answers().get(address);
           if (holder != null) {
             network.put(observer, holder);
           }

@@ -73,20 +73,20 @@ public record Holders(
                 probes.put(address, seen);
               }
             });
-    HolderObservation sight = view.holders(now);
+    HolderObservation observation = view.holders(now);
     PartialFailures broken = view.partialFailures(now);
     Map<String, HolderObservation> all = new TreeMap<>(peers);
     all.keySet().removeIf(broken::contains);
-    var observer = new BrokenObserver(self, sight, Map.copyOf(all), now);
+    var observer = new BrokenObserver(self, observation, Map.copyOf(all), now);
     Map<IpAddress, AddressView> answers =
         broken.contains(self) ? observer.corrected(probes) : probes;
     HolderObservation own =
         new HolderObservation(
             EndpointView.answers(answers),
-            among(nodes, addresses, sight.claims()),
-            among(nodes, addresses, sight.kernels()),
-            among(nodes, sight.heard()),
-            sight.clientPorts());
+            among(nodes, addresses, observation.claims()),
+            among(nodes, addresses, observation.kernels()),
+            among(nodes, observation.heard()),
+            observation.clientPorts());
     all.put(self, broken.contains(self) ? observer.contribution(own) : own);
     Set<String> replicas = new TreeSet<>(all.keySet());
     replicas.removeIf(broken::contains);
@@ -107,11 +107,11 @@ public record Holders(
   }
 
   private static Map<IpAddress, Map<String, PortCheck>> ports(
-      Map<String, HolderObservation> sights) {
+      Map<String, HolderObservation> observations) {
     Map<IpAddress, Map<String, PortCheck>> ports = new TreeMap<>();
-    sights.forEach(
-        (replica, sight) ->
-            sight
+    observations.forEach(
+        (replica, observation) ->
+            observation
                 .clientPorts()
                 .forEach(
                     (address, check) ->

@@ -21,16 +21,16 @@ public final class ServedSpec {
   private ServedSpec() {}
 
   /** A copy of the resource with the addresses, the port and the nodes of its data plane. */
-  public static ControlPlaneEndpoint of(EndpointFacts snapshot) {
-    ControlPlaneEndpointSpec spec = snapshot.spec();
-    RunningConfig own = snapshot.planes().own();
+  public static ControlPlaneEndpoint of(EndpointFacts facts) {
+    ControlPlaneEndpointSpec spec = facts.spec();
+    RunningConfig own = facts.planes().own();
     Map<String, String> labels = own.nodeLabels().orElse(spec.nodeLabels());
     var copy = new ControlPlaneEndpoint();
-    copy.setMetadata(snapshot.endpoint().getMetadata());
-    copy.setStatus(snapshot.endpoint().getStatus());
+    copy.setMetadata(facts.endpoint().getMetadata());
+    copy.setStatus(facts.endpoint().getStatus());
     copy.setSpec(
         new ControlPlaneEndpointSpec(
-            virtualIps(snapshot),
+            virtualIps(facts),
             own.hasOtherPortThan(spec.port())
                 ? own.ports().stream().min(Comparator.naturalOrder()).orElseThrow()
                 : spec.port(),
@@ -48,22 +48,22 @@ public final class ServedSpec {
   }
 
   /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
-  private static List<VirtualIP> virtualIps(EndpointFacts snapshot) {
+  private static List<VirtualIP> virtualIps(EndpointFacts facts) {
     List<IpAddress> order =
-        snapshot.nodeConfigs().values().stream()
+        facts.nodeConfigs().values().stream()
             .flatMap(text -> NodeConfig.read(text).vips().stream())
             .map(NodeConfig.Vip::address)
             .toList();
-    return snapshot.planes().given().stream()
+    return facts.planes().given().stream()
         .sorted()
         .sorted(Comparator.comparingInt(order::indexOf))
-        .map(address -> virtualIp(snapshot, address))
+        .map(address -> virtualIp(facts, address))
         .toList();
   }
 
-  private static VirtualIP virtualIp(EndpointFacts snapshot, IpAddress address) {
+  private static VirtualIP virtualIp(EndpointFacts facts, IpAddress address) {
     List<String> nics =
-        Stream.ofNullable(snapshot.allocation().instances().get(address))
+        Stream.ofNullable(facts.allocation().instances().get(address))
             .flatMap(instance -> instance.seats().values().stream())
             .map(Allocation.VrrpMember::iface)
             .filter(nic -> !nic.equals(SpecValues.LOOPBACK))

@@ -32,23 +32,23 @@ public final class Withdrawals {
   private List<Transition> moves = List.of();
 
   /** Compares with the last snapshot. Returns the moves of the last minute. */
-  public List<Transition> next(EndpointFacts snapshot) {
-    Map<IpAddress, Set<String>> known = before == null ? fromStatus(snapshot) : before;
+  public List<Transition> next(EndpointFacts facts) {
+    Map<IpAddress, Set<String>> known = before == null ? fromStatus(facts) : before;
     Map<IpAddress, Set<String>> now = new TreeMap<>();
     List<Transition> next =
         new ArrayList<>(
-            moves.stream().filter(move -> move.at().plus(KEPT).isAfter(snapshot.now())).toList());
-    for (Map.Entry<IpAddress, Set<String>> entry : snapshot.announcing().entrySet()) {
+            moves.stream().filter(move -> move.at().plus(KEPT).isAfter(facts.now())).toList());
+    for (Map.Entry<IpAddress, Set<String>> entry : facts.announcing().entrySet()) {
       IpAddress address = entry.getKey();
       Set<String> last = known.getOrDefault(address, Set.of());
       var remaining = new TreeSet<>(entry.getValue());
-      last.stream().filter(node -> isOnlySilent(snapshot, node)).forEach(remaining::add);
+      last.stream().filter(node -> isOnlySilent(facts, node)).forEach(remaining::add);
       // If no node remains, the next one that announces the address gets the clients.
       now.put(address, remaining.isEmpty() ? last : remaining);
       for (String node : last) {
         if (!remaining.isEmpty() && !remaining.contains(node)) {
           String to = remaining.first();
-          next.add(new Transition(address, node, to, at(snapshot, node), null, 0, to));
+          next.add(new Transition(address, node, to, at(facts, node), null, 0, to));
         }
       }
     }
@@ -58,9 +58,9 @@ public final class Withdrawals {
   }
 
   /** A new leader knows from the status who announced the addresses. */
-  private static Map<IpAddress, Set<String>> fromStatus(EndpointFacts snapshot) {
+  private static Map<IpAddress, Set<String>> fromStatus(EndpointFacts facts) {
     Map<IpAddress, Set<String>> known = new TreeMap<>();
-    Optional.ofNullable(snapshot.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
+    Optional.ofNullable(facts.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
         .flatMap(List::stream)
         .forEach(
             vip -> IpAddress.parse(vip.address()).ifPresent(a -> known.put(a, announcers(vip))));
@@ -72,16 +72,16 @@ public final class Withdrawals {
   }
 
   /** An agent is silent for some seconds while its pod is replaced. kube-vip goes on announcing. */
-  private static boolean isOnlySilent(EndpointFacts snapshot, String node) {
-    return snapshot.ready(node) && !snapshot.reports().containsKey(node);
+  private static boolean isOnlySilent(EndpointFacts facts, String node) {
+    return facts.ready(node) && !facts.reports().containsKey(node);
   }
 
   /** A dead node announced the address until its last report, or a little longer. */
-  private static Instant at(EndpointFacts snapshot, String node) {
-    return snapshot.reports().containsKey(node)
-        ? snapshot.now()
-        : Optional.ofNullable(snapshot.view().nodes().get(node))
+  private static Instant at(EndpointFacts facts, String node) {
+    return facts.reports().containsKey(node)
+        ? facts.now()
+        : Optional.ofNullable(facts.view().nodes().get(node))
             .map(NodeObservation::seen)
-            .orElse(snapshot.now());
+            .orElse(facts.now());
   }
 }

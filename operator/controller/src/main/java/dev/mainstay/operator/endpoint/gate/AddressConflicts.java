@@ -31,15 +31,15 @@ public final class AddressConflicts {
    * A kubelet without --node-ip takes any address of its interfaces for its own, also the virtual
    * IP. The node's backend and VRRP source would then be the virtual IP itself.
    */
-  public static Verdict noKubeletTookOurs(EndpointFacts snapshot) {
-    for (IpAddress address : snapshot.addresses()) {
+  public static Verdict noKubeletTookOurs(EndpointFacts facts) {
+    for (IpAddress address : facts.addresses()) {
       List<String> nodes =
-          snapshot.cluster().nodes().stream()
+          facts.cluster().nodes().stream()
               .filter(node -> node.lists(address))
               .map(Node::name)
               .sorted()
               .toList();
-      if (snapshot.served().contains(address) && !nodes.isEmpty()) {
+      if (facts.served().contains(address) && !nodes.isEmpty()) {
         return new Reject(
             EndpointReason.NODE_USES_VIRTUAL_IP,
             ("ControlPlaneEndpoint %s: Node %s lists %s in status.addresses: its kubelet"
@@ -47,13 +47,13 @@ public final class AddressConflicts {
                     + " unchanged until this is fixed. Start that kubelet with --node-ip=<the"
                     + " node's own address>%s%s.")
                 .formatted(
-                    snapshot.name(),
+                    facts.name(),
                     String.join(", ", nodes),
-                    field(snapshot, address),
-                    snapshot.hasIpv6()
+                    field(facts, address),
+                    facts.hasIpv6()
                         ? ", on a dual-stack node one of each family separated by a comma"
                         : "",
-                    placeOfNodeIp(snapshot.cluster().layout())));
+                    placeOfNodeIp(facts.cluster().layout())));
       }
     }
     return new Allow();
@@ -72,37 +72,37 @@ public final class AddressConflicts {
    * Before an address is first used, no other host may have it. A selected node that has it may
    * keep it. An address that is already served answers because of us, so it is not checked.
    */
-  public static Verdict nobodyHasNewOnes(EndpointFacts snapshot) {
-    for (IpAddress address : snapshot.addresses()) {
-      if (snapshot.served().contains(address)) {
+  public static Verdict nobodyHasNewOnes(EndpointFacts facts) {
+    for (IpAddress address : facts.addresses()) {
+      if (facts.served().contains(address)) {
         continue;
       }
-      Optional<String> deleted = snapshot.leftovers().owner(address);
+      Optional<String> deleted = facts.leftovers().owner(address);
       if (deleted.isPresent()) {
-        return leftBehind(snapshot, address, deleted.get());
+        return leftBehind(facts, address, deleted.get());
       }
-      AddressProbe.Use use = snapshot.findings().uses().get(address);
+      AddressProbe.Use use = facts.findings().uses().get(address);
       if (use == null) {
         return new Hold(
             EndpointReason.CHECKING_ADDRESS,
             "ControlPlaneEndpoint %s: checking whether %s is already in use."
-                .formatted(snapshot.name(), field(snapshot, address)));
+                .formatted(facts.name(), field(facts, address)));
       }
-      if (!snapshot.former().of(address).isEmpty()) {
-        Verdict verdict = nodesHave(snapshot, address, use);
+      if (!facts.former().of(address).isEmpty()) {
+        Verdict verdict = nodesHave(facts, address, use);
         if (verdict instanceof Allow) {
           continue;
         }
         return verdict;
       }
-      if (use.inUse() && !snapshot.former().silent().isEmpty()) {
+      if (use.inUse() && !facts.former().silent().isEmpty()) {
         return new Hold(
             EndpointReason.WAITING_FOR_AGENTS,
             "ControlPlaneEndpoint %s: %s is in use on the network already. Node %s may have it, and has not reported yet."
                 .formatted(
-                    snapshot.name(),
-                    field(snapshot, address),
-                    String.join(", ", new TreeSet<>(snapshot.former().silent()))));
+                    facts.name(),
+                    field(facts, address),
+                    String.join(", ", new TreeSet<>(facts.former().silent()))));
       }
       if (use.inUse()) {
         return new Reject(
@@ -112,8 +112,8 @@ public final class AddressConflicts {
                     + MIGRATE
                     + ". Otherwise choose a free address; the check is repeated every few seconds.")
                 .formatted(
-                    snapshot.name(),
-                    field(snapshot, address),
+                    facts.name(),
+                    field(facts, address),
                     use.hardwareAddress() == null
                         ? ""
                         : ", by hardware address " + use.hardwareAddress()));
@@ -123,34 +123,32 @@ public final class AddressConflicts {
   }
 
   /** Checks whether the nodes that have the address may keep it. */
-  private static Verdict nodesHave(
-      EndpointFacts snapshot, IpAddress address, AddressProbe.Use use) {
-    Set<String> nodes = snapshot.former().of(address);
+  private static Verdict nodesHave(EndpointFacts facts, IpAddress address, AddressProbe.Use use) {
+    Set<String> nodes = facts.former().of(address);
     String other = use.hardwareAddress();
-    if (other != null && !snapshot.former().isNodes(address, other)) {
+    if (other != null && !facts.former().isNodes(address, other)) {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is on node %s, but also on another machine, with hardware"
                   + " address %s. If that machine serves your API, "
                   + MIGRATE
                   + ". Otherwise remove the address there; the check is repeated every few seconds.")
-              .formatted(
-                  snapshot.name(), field(snapshot, address), String.join(", ", nodes), other));
+              .formatted(facts.name(), field(facts, address), String.join(", ", nodes), other));
     }
-    String kubeVip = snapshot.former().kubeVip();
-    if (kubeVip != null && runsKeepalived(snapshot)) {
+    String kubeVip = facts.former().kubeVip();
+    if (kubeVip != null && runsKeepalived(facts)) {
       return new Reject(
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is in use by kube-vip on node %s. keepalived already runs for the"
                   + " other virtual IPs, so it cannot wait until kube-vip stops. Give this address a"
                   + " ControlPlaneEndpoint of its own: docs/from-kube-vip.md.")
-              .formatted(snapshot.name(), field(snapshot, address), kubeVip));
+              .formatted(facts.name(), field(facts, address), kubeVip));
     }
     Set<String> managed = new TreeSet<>(nodes);
-    managed.retainAll(snapshot.former().keepalived());
-    Consent consent = Consent.of(snapshot, Labels.ADOPT);
+    managed.retainAll(facts.former().keepalived());
+    Consent consent = Consent.of(facts, Labels.ADOPT);
     return managed.isEmpty() || consent.covers(address.toString())
-        ? noUnknownKubeVip(snapshot, address)
+        ? noUnknownKubeVip(facts, address)
         : new Reject(
             EndpointReason.ADDRESS_IN_USE,
             ("ControlPlaneEndpoint %1$s: %2$s is on node %3$s, where a keepalived that is not"
@@ -158,8 +156,8 @@ public final class AddressConflicts {
                     + MIGRATE
                     + ". If it has stopped, or manages only other addresses: %4$s")
                 .formatted(
-                    snapshot.name(),
-                    field(snapshot, address),
+                    facts.name(),
+                    field(facts, address),
                     String.join(", ", managed),
                     consent.command(address.toString())));
   }
@@ -168,13 +166,13 @@ public final class AddressConflicts {
    * The operator may read only the default Lease of kube-vip. Another kube-vip is known by its
    * port, but so is one that serves only Services, and only the user can tell them apart.
    */
-  private static Verdict noUnknownKubeVip(EndpointFacts snapshot, IpAddress address) {
-    Consent consent = Consent.of(snapshot, Labels.ADOPT);
-    if (snapshot.former().kubeVip() != null || consent.covers(address.toString())) {
+  private static Verdict noUnknownKubeVip(EndpointFacts facts, IpAddress address) {
+    Consent consent = Consent.of(facts, Labels.ADOPT);
+    if (facts.former().kubeVip() != null || consent.covers(address.toString())) {
       return new Allow();
     }
-    return snapshot.nodeFacts().stream()
-        .filter(node -> snapshot.former().of(address).contains(node.name()))
+    return facts.nodeFacts().stream()
+        .filter(node -> facts.former().of(address).contains(node.name()))
         .filter(
             node ->
                 node.agent().stream()
@@ -191,8 +189,8 @@ public final class AddressConflicts {
                             + MIGRATE
                             + ", whose steps also fit kube-vip. If no kube-vip manages it: %5$s")
                         .formatted(
-                            snapshot.name(),
-                            field(snapshot, address),
+                            facts.name(),
+                            field(facts, address),
                             node.name(),
                             FormerOwners.KUBE_VIP_PORT,
                             consent.command(address.toString()))))
@@ -200,24 +198,23 @@ public final class AddressConflicts {
   }
 
   /** A keepalived that waits for another program has no state yet. */
-  private static boolean runsKeepalived(EndpointFacts snapshot) {
-    return snapshot.reports().values().stream()
+  private static boolean runsKeepalived(EndpointFacts facts) {
+    return facts.reports().values().stream()
         .flatMap(report -> report.vrrp().stream())
         .anyMatch(vrrp -> Set.of("MASTER", "BACKUP", "FAULT").contains(vrrp.state()));
   }
 
-  private static Verdict leftBehind(EndpointFacts snapshot, IpAddress address, String deleted) {
+  private static Verdict leftBehind(EndpointFacts facts, IpAddress address, String deleted) {
     return new Reject(
         EndpointReason.ADDRESS_IN_USE,
         "ControlPlaneEndpoint %s: %s is still served by what the deleted ControlPlaneEndpoint %s left"
-                .formatted(snapshot.name(), field(snapshot, address), deleted)
+                .formatted(facts.name(), field(facts, address), deleted)
             + (" behind. Delete this resource and create it with the name %s, and it adopts"
                     + " that data plane without downtime; or remove it: %s")
-                .formatted(deleted, snapshot.leftovers().removal(List.of(deleted))));
+                .formatted(deleted, facts.leftovers().removal(List.of(deleted))));
   }
 
-  private static String field(EndpointFacts snapshot, IpAddress address) {
-    return "spec.virtualIPs[%d].address %s"
-        .formatted(snapshot.addresses().indexOf(address), address);
+  private static String field(EndpointFacts facts, IpAddress address) {
+    return "spec.virtualIPs[%d].address %s".formatted(facts.addresses().indexOf(address), address);
   }
 }

@@ -26,8 +26,8 @@ import java.util.Optional;
 final class AddressPolicy {
   private AddressPolicy() {}
 
-  static Verdict belongsToThisResource(EndpointFacts snapshot, VirtualAddress vip) {
-    return snapshot.cluster().older().stream()
+  static Verdict belongsToThisResource(EndpointFacts facts, VirtualAddress vip) {
+    return facts.cluster().older().stream()
         .filter(o -> SpecValues.addresses(o.spec()).contains(vip.address()))
         .findFirst()
         .<Verdict>map(
@@ -35,18 +35,18 @@ final class AddressPolicy {
                 new Reject(
                     EndpointReason.ADDRESS_TAKEN,
                     "%s: %s already belongs to ControlPlaneEndpoint %s. Choose another"
-                            .formatted(subject(snapshot), address(snapshot, vip), other.name())
+                            .formatted(subject(facts), address(facts, vip), other.name())
                         + " address, or delete one of the two."))
-        .orElseGet(() -> isServedByNoOther(snapshot, vip));
+        .orElseGet(() -> isServedByNoOther(facts, vip));
   }
 
   /** Another resource serves an address that its spec has lost while that edit is held back. */
-  private static Verdict isServedByNoOther(EndpointFacts snapshot, VirtualAddress vip) {
-    return snapshot.planes().others().entrySet().stream()
-        .filter(other -> !snapshot.served().contains(vip.address()))
+  private static Verdict isServedByNoOther(EndpointFacts facts, VirtualAddress vip) {
+    return facts.planes().others().entrySet().stream()
+        .filter(other -> !facts.served().contains(vip.address()))
         .filter(other -> other.getValue().addresses().contains(vip.address()))
         .map(Map.Entry::getKey)
-        .filter(other -> !snapshot.leftovers().names().contains(other))
+        .filter(other -> !facts.leftovers().names().contains(other))
         .findFirst()
         .<Verdict>map(
             other ->
@@ -54,19 +54,19 @@ final class AddressPolicy {
                     EndpointReason.ADDRESS_TAKEN,
                     ("%s: %s is still served by ControlPlaneEndpoint %s. Choose another address, or"
                             + " see in the conditions of %3$s why it has not removed it.")
-                        .formatted(subject(snapshot), address(snapshot, vip), other)))
+                        .formatted(subject(facts), address(facts, vip), other)))
         .orElse(new Allow());
   }
 
-  static Verdict isNoNodesAddress(EndpointFacts snapshot, VirtualAddress vip) {
+  static Verdict isNoNodesAddress(EndpointFacts facts, VirtualAddress vip) {
     Optional<String> listing =
-        snapshot.cluster().nodes().stream()
+        facts.cluster().nodes().stream()
             .filter(n -> n.lists(vip.address()))
             .map(Node::name)
             .findFirst();
     boolean taken =
         listing.isPresent()
-            || (!snapshot.served().contains(vip.address()) && isOnlyAddress(snapshot, vip));
+            || (!facts.served().contains(vip.address()) && isOnlyAddress(facts, vip));
     String mistaken =
         listing
             .map(
@@ -79,7 +79,7 @@ final class AddressPolicy {
         ? new Reject(
             EndpointReason.ADDRESS_BELONGS_TO_NODE,
             "%s: %s is a node's own address. Choose a free address of the same subnet.%s"
-                .formatted(subject(snapshot), address(snapshot, vip), mistaken))
+                .formatted(subject(facts), address(facts, vip), mistaken))
         : new Allow();
   }
 
@@ -88,9 +88,9 @@ final class AddressPolicy {
    * subnet, somebody added this one by hand, often with the subnet's prefix length, and the node
    * may keep it.
    */
-  private static boolean isOnlyAddress(EndpointFacts snapshot, VirtualAddress vip) {
-    List<IpAddress> virtualIps = snapshot.addresses();
-    return snapshot.nodeFacts().stream()
+  private static boolean isOnlyAddress(EndpointFacts facts, VirtualAddress vip) {
+    List<IpAddress> virtualIps = facts.addresses();
+    return facts.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
         .anyMatch(
             nic ->
@@ -105,23 +105,23 @@ final class AddressPolicy {
                                 .noneMatch(other -> cidr.contains(other))));
   }
 
-  static Verdict isOutsidePodRanges(EndpointFacts snapshot, VirtualAddress vip) {
+  static Verdict isOutsidePodRanges(EndpointFacts facts, VirtualAddress vip) {
     List<IpPrefix> ranges =
-        snapshot.cluster().nodes().stream().flatMap(node -> node.podCidrs().stream()).toList();
-    return outside(snapshot, vip, ranges, "pod range", EndpointReason.ADDRESS_IN_POD_RANGE);
+        facts.cluster().nodes().stream().flatMap(node -> node.podCidrs().stream()).toList();
+    return outside(facts, vip, ranges, "pod range", EndpointReason.ADDRESS_IN_POD_RANGE);
   }
 
-  static Verdict isOutsideServiceRanges(EndpointFacts snapshot, VirtualAddress vip) {
+  static Verdict isOutsideServiceRanges(EndpointFacts facts, VirtualAddress vip) {
     return outside(
-        snapshot,
+        facts,
         vip,
-        snapshot.cluster().serviceRanges(),
+        facts.cluster().serviceRanges(),
         "service range",
         EndpointReason.ADDRESS_IN_SERVICE_RANGE);
   }
 
   private static Verdict outside(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       VirtualAddress vip,
       Collection<IpPrefix> ranges,
       String what,
@@ -134,7 +134,7 @@ final class AddressPolicy {
                 new Reject(
                     reason,
                     "%s: %s lies in the %s %s. Choose a free address of the nodes' subnet."
-                        .formatted(subject(snapshot), address(snapshot, vip), what, range)))
+                        .formatted(subject(facts), address(facts, vip), what, range)))
         .orElse(new Allow());
   }
 }

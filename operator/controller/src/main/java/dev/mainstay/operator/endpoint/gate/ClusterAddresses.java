@@ -17,13 +17,13 @@ import java.util.TreeSet;
 final class ClusterAddresses {
   private ClusterAddresses() {}
 
-  static Verdict stay(EndpointFacts snapshot) {
-    Consent consent = Consent.of(snapshot, Labels.GIVE_UP);
-    for (IpAddress address : new TreeSet<>(snapshot.planes().given())) {
-      if (snapshot.addresses().contains(address) || consent.covers(address.toString())) {
+  static Verdict stay(EndpointFacts facts) {
+    Consent consent = Consent.of(facts, Labels.GIVE_UP);
+    for (IpAddress address : new TreeSet<>(facts.planes().given())) {
+      if (facts.addresses().contains(address) || consent.covers(address.toString())) {
         continue;
       }
-      Optional<String> use = use(snapshot, address);
+      Optional<String> use = use(facts, address);
       if (use.isPresent()) {
         return new Verdict.Reject(
             EndpointReason.CLUSTER_NEEDS_ADDRESS,
@@ -32,7 +32,7 @@ final class ClusterAddresses {
                     + " docs/existing-cluster.md. To remove it on purpose, and disconnect its"
                     + " clients: %s")
                 .formatted(
-                    EndpointPolicy.subject(snapshot),
+                    EndpointPolicy.subject(facts),
                     address,
                     use.get(),
                     consent.command(address.toString())));
@@ -42,14 +42,11 @@ final class ClusterAddresses {
   }
 
   /** Who names the address. A name that does not resolve counts only while the address works. */
-  private static Optional<String> use(EndpointFacts snapshot, IpAddress address) {
-    Map<String, Set<IpAddress>> resolved = snapshot.findings().resolved();
+  private static Optional<String> use(EndpointFacts facts, IpAddress address) {
+    Map<String, Set<IpAddress>> resolved = facts.findings().resolved();
     Map<String, String> servers = new LinkedHashMap<>();
-    snapshot
-        .cluster()
-        .servers()
-        .forEach(n -> servers.put("ConfigMap " + n.configMap(), n.server()));
-    snapshot
+    facts.cluster().servers().forEach(n -> servers.put("ConfigMap " + n.configMap(), n.server()));
+    facts
         .view()
         .kubeletServers()
         .forEach((node, url) -> servers.put("the kubelet of " + node, url));
@@ -60,7 +57,7 @@ final class ClusterAddresses {
         .or(
             () ->
                 servers.entrySet().stream()
-                    .filter(user -> snapshot.planes().serving().contains(address))
+                    .filter(user -> facts.planes().serving().contains(address))
                     .filter(user -> !resolved.keySet().containsAll(names(user.getValue())))
                     .map(
                         user ->

@@ -15,11 +15,11 @@ public record Consent(String endpoint, String annotation, List<String> values) {
   private static final int MOST = 16;
 
   /** Keeps only words that are safe in the shell, because {@link #command} repeats them. */
-  public static Consent of(EndpointFacts snapshot, String annotation) {
+  public static Consent of(EndpointFacts facts, String annotation) {
     return new Consent(
-        snapshot.name(),
+        facts.name(),
         annotation,
-        Stream.ofNullable(Labels.annotation(snapshot.endpoint(), annotation))
+        Stream.ofNullable(Labels.annotation(facts.endpoint(), annotation))
             .flatMap(text -> Stream.of(text.split("[,\\s]+", -1)))
             .map(
                 word ->

@@ -30,66 +30,66 @@ public final class EditPolicy {
   private EditPolicy() {}
 
   /** Reject if the spec differs from what is served in a way that clients would notice. */
-  public static Verdict mayApply(EndpointFacts snapshot) {
-    if (snapshot.planes().serving().isEmpty()) {
-      return ClusterAddresses.stay(snapshot);
+  public static Verdict mayApply(EndpointFacts facts) {
+    if (facts.planes().serving().isEmpty()) {
+      return ClusterAddresses.stay(facts);
     }
     return Verdict.strictest(
         Stream.of(
-                Stream.of(ClusterAddresses.stay(snapshot)),
-                routing(snapshot).stream(),
-                routerId(snapshot).stream(),
-                nodes(snapshot).stream(),
-                port(snapshot).stream(),
-                snapshot.virtualIps().stream().flatMap(vip -> nic(snapshot, vip).stream()))
+                Stream.of(ClusterAddresses.stay(facts)),
+                routing(facts).stream(),
+                routerId(facts).stream(),
+                nodes(facts).stream(),
+                port(facts).stream(),
+                facts.virtualIps().stream().flatMap(vip -> nic(facts, vip).stream()))
             .flatMap(verdicts -> verdicts)
             .toList());
   }
 
   /** With BGP the addresses are on other networks, so the nodes cannot change from or to it. */
-  private static Optional<Verdict> routing(EndpointFacts snapshot) {
-    boolean routed = snapshot.spec().routed();
-    return snapshot.planes().serving().stream()
-        .flatMap(address -> seats(snapshot, address).values().stream())
+  private static Optional<Verdict> routing(EndpointFacts facts) {
+    boolean routed = facts.spec().routed();
+    return facts.planes().serving().stream()
+        .flatMap(address -> seats(facts, address).values().stream())
         .filter(seat -> seat.iface().equals(SpecValues.LOOPBACK) != routed)
         .findFirst()
         .map(
             seat ->
                 held(
-                    snapshot,
+                    facts,
                     "spec.provider and spec.kubeVip.bgp ask for %s, but the data plane serves %s %s"
                         .formatted(
                             routed ? "BGP" : "no BGP",
-                            served(snapshot),
+                            served(facts),
                             routed ? "without it" : "with it"),
                     SECOND_RESOURCE));
   }
 
-  private static Optional<Verdict> routerId(EndpointFacts snapshot) {
-    int wanted = snapshot.spec().haproxyKeepalived().virtualRouterId();
-    return own(snapshot)
+  private static Optional<Verdict> routerId(EndpointFacts facts) {
+    int wanted = facts.spec().haproxyKeepalived().virtualRouterId();
+    return own(facts)
         .firstRouterId()
         .filter(id -> id != wanted)
         .map(
             id ->
                 held(
-                    snapshot,
+                    facts,
                     ("spec.haproxyKeepalived.virtualRouterId is %d, but %s is served with %d, and"
                             + " nodes with different ids would all take the address")
-                        .formatted(wanted, served(snapshot), id),
+                        .formatted(wanted, served(facts), id),
                     SECOND_RESOURCE));
   }
 
   /** A control-plane node that joins does no harm. Labels make nodes leave one at a time. */
-  private static Optional<Verdict> nodes(EndpointFacts snapshot) {
-    Map<String, String> wanted = snapshot.spec().nodeLabels();
-    Map<String, String> before = own(snapshot).nodeLabels().orElse(wanted);
+  private static Optional<Verdict> nodes(EndpointFacts facts) {
+    Map<String, String> wanted = facts.spec().nodeLabels();
+    Map<String, String> before = own(facts).nodeLabels().orElse(wanted);
     String affected =
-        snapshot.cluster().nodes().stream()
+        facts.cluster().nodes().stream()
             .filter(node -> node.matches(before) != node.matches(wanted))
             .filter(
                 node ->
-                    snapshot.allocation().seats(node.name())
+                    facts.allocation().seats(node.name())
                         ? node.matches(before)
                         : node.matches(wanted) && !node.matches(Map.of()))
             .map(Node::name)
@@ -100,38 +100,38 @@ public final class EditPolicy {
         ? Optional.empty()
         : Optional.of(
             held(
-                snapshot,
+                facts,
                 "spec.nodeSelector is %s, but %s is served with %s, so Node %s would leave or join"
                     .formatted(
                         Node.selectorText(wanted),
-                        served(snapshot),
+                        served(facts),
                         Node.selectorText(before),
                         affected),
                 "label the nodes so that both selectors match the same ones."));
   }
 
-  private static Optional<Verdict> port(EndpointFacts snapshot) {
-    int wanted = snapshot.spec().port();
-    return own(snapshot).ports().stream()
-        .filter(port -> own(snapshot).hasOtherPortThan(wanted))
+  private static Optional<Verdict> port(EndpointFacts facts) {
+    int wanted = facts.spec().port();
+    return own(facts).ports().stream()
+        .filter(port -> own(facts).hasOtherPortThan(wanted))
         .sorted()
         .findFirst()
         .flatMap(
             port ->
                 unlessGivenUp(
-                    snapshot,
+                    facts,
                     "port=" + port,
                     "spec.port is %d, but %s is served on port %d, which its clients would lose"
-                        .formatted(wanted, served(snapshot), port)));
+                        .formatted(wanted, served(facts), port)));
   }
 
-  private static Optional<Verdict> nic(EndpointFacts snapshot, VirtualAddress vip) {
-    if (snapshot.spec().routed() || !snapshot.planes().serving().contains(vip.address())) {
+  private static Optional<Verdict> nic(EndpointFacts facts, VirtualAddress vip) {
+    if (facts.spec().routed() || !facts.planes().serving().contains(vip.address())) {
       return Optional.empty();
     }
-    Map<String, VrrpMember> seats = seats(snapshot, vip.address());
+    Map<String, VrrpMember> seats = seats(facts, vip.address());
     List<NodeFacts> nodes =
-        snapshot.nodeFacts().stream()
+        facts.nodeFacts().stream()
             .filter(node -> node.agent().isPresent() && seats.containsKey(node.name()))
             .toList();
     List<String> left =
@@ -147,11 +147,11 @@ public final class EditPolicy {
       return Optional.empty();
     }
     return unlessGivenUp(
-        snapshot,
+        facts,
         "interface=" + left.getFirst(),
         "%s is %s, but %s is served on %s, and would be unreachable while it moves"
             .formatted(
-                EndpointPolicy.field(snapshot, vip, "interface"),
+                EndpointPolicy.field(facts, vip, "interface"),
                 vip.iface() == null ? "not set" : SpecPolicy.quoted(vip.iface()),
                 vip.address(),
                 left.getFirst()));
@@ -169,32 +169,31 @@ public final class EditPolicy {
         && Placement.interfaceFor(node, vip).filter(n -> n.name().equals(seat.iface())).isEmpty();
   }
 
-  private static Map<String, VrrpMember> seats(EndpointFacts snapshot, IpAddress address) {
-    var instance = snapshot.allocation().instances().get(address);
+  private static Map<String, VrrpMember> seats(EndpointFacts facts, IpAddress address) {
+    var instance = facts.allocation().instances().get(address);
     return instance == null ? Map.of() : instance.seats();
   }
 
-  private static Optional<Verdict> unlessGivenUp(
-      EndpointFacts snapshot, String value, String cause) {
-    Consent consent = Consent.of(snapshot, Labels.GIVE_UP);
+  private static Optional<Verdict> unlessGivenUp(EndpointFacts facts, String value, String cause) {
+    Consent consent = Consent.of(facts, Labels.GIVE_UP);
     return consent.covers(value)
         ? Optional.empty()
-        : Optional.of(held(snapshot, cause, consent.command(value)));
+        : Optional.of(held(facts, cause, consent.command(value)));
   }
 
-  private static Verdict held(EndpointFacts snapshot, String cause, String onPurpose) {
+  private static Verdict held(EndpointFacts facts, String cause, String onPurpose) {
     return new Verdict.Reject(
         EndpointReason.CHANGE_WOULD_INTERRUPT,
         ("%s: %s. The data plane keeps running unchanged. Revert the field. To change"
                 + " it on purpose: %s")
-            .formatted(EndpointPolicy.subject(snapshot), cause, onPurpose));
+            .formatted(EndpointPolicy.subject(facts), cause, onPurpose));
   }
 
-  private static RunningConfig own(EndpointFacts snapshot) {
-    return snapshot.planes().own();
+  private static RunningConfig own(EndpointFacts facts) {
+    return facts.planes().own();
   }
 
-  private static String served(EndpointFacts snapshot) {
-    return IpAddress.join(", ", new TreeSet<>(snapshot.planes().serving()));
+  private static String served(EndpointFacts facts) {
+    return IpAddress.join(", ", new TreeSet<>(facts.planes().serving()));
   }
 }

@@ -28,33 +28,33 @@ public final class EndpointPolicy {
    * Returns the strictest verdict of all checks. Among equally strict verdicts, the first one
    * counts.
    */
-  public static Verdict mayServe(EndpointFacts snapshot) {
+  public static Verdict mayServe(EndpointFacts facts) {
     List<Verdict> verdicts = new ArrayList<>();
-    verdicts.addAll(SpecPolicy.verdicts(snapshot));
-    verdicts.add(NodePolicy.nodesAreComplete(snapshot));
-    verdicts.add(NodePolicy.nodesAreSelected(snapshot));
-    verdicts.add(NodePolicy.someNodeHasIpv4IfNeeded(snapshot));
-    verdicts.add(PortPolicy.isOurs(snapshot));
-    for (VirtualAddress vip : snapshot.virtualIps()) {
-      verdicts.add(AddressPolicy.belongsToThisResource(snapshot, vip));
-      verdicts.add(AddressPolicy.isNoNodesAddress(snapshot, vip));
-      verdicts.add(AddressPolicy.isOutsidePodRanges(snapshot, vip));
-      verdicts.add(AddressPolicy.isOutsideServiceRanges(snapshot, vip));
-      verdicts.add(interfacesExist(snapshot, vip));
-      verdicts.add(preferredNodeIsSelected(snapshot, vip));
+    verdicts.addAll(SpecPolicy.verdicts(facts));
+    verdicts.add(NodePolicy.nodesAreComplete(facts));
+    verdicts.add(NodePolicy.nodesAreSelected(facts));
+    verdicts.add(NodePolicy.someNodeHasIpv4IfNeeded(facts));
+    verdicts.add(PortPolicy.isOurs(facts));
+    for (VirtualAddress vip : facts.virtualIps()) {
+      verdicts.add(AddressPolicy.belongsToThisResource(facts, vip));
+      verdicts.add(AddressPolicy.isNoNodesAddress(facts, vip));
+      verdicts.add(AddressPolicy.isOutsidePodRanges(facts, vip));
+      verdicts.add(AddressPolicy.isOutsideServiceRanges(facts, vip));
+      verdicts.add(interfacesExist(facts, vip));
+      verdicts.add(preferredNodeIsSelected(facts, vip));
     }
-    verdicts.add(PortPolicy.isFree(snapshot));
-    verdicts.add(NodePolicy.someAgentReports(snapshot));
+    verdicts.add(PortPolicy.isFree(facts));
+    verdicts.add(NodePolicy.someAgentReports(facts));
     return Verdict.strictest(verdicts);
   }
 
-  static Verdict interfacesExist(EndpointFacts snapshot, VirtualAddress vip) {
-    Set<String> seated = seated(snapshot, vip);
+  static Verdict interfacesExist(EndpointFacts facts, VirtualAddress vip) {
+    Set<String> seated = seated(facts, vip);
     List<NodeFacts> reporting =
-        snapshot.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
+        facts.nodeFacts().stream().filter(node -> node.agent().isPresent()).toList();
     List<NodeFacts> unplaced =
         reporting.stream()
-            .filter(node -> SpecValues.placement(snapshot.spec(), node, vip).isEmpty())
+            .filter(node -> SpecValues.placement(facts.spec(), node, vip).isEmpty())
             .toList();
     // A network that is down on all nodes must not keep a new node from the other networks.
     if (!seated.isEmpty() && unplaced.equals(reporting)) {
@@ -64,14 +64,14 @@ public final class EndpointPolicy {
     return unplaced.stream()
         .filter(node -> !seated.contains(node.name()))
         .findFirst()
-        .map(node -> noPlace(snapshot, vip, node))
+        .map(node -> noPlace(facts, vip, node))
         .orElse(new Allow());
   }
 
   /** Nodes that were given the address, on the interface that the spec names now. */
-  private static Set<String> seated(EndpointFacts snapshot, VirtualAddress vip) {
-    Allocation.Instance instance = snapshot.allocation().instances().get(vip.address());
-    if (instance == null || !snapshot.served().contains(vip.address())) {
+  private static Set<String> seated(EndpointFacts facts, VirtualAddress vip) {
+    Allocation.Instance instance = facts.allocation().instances().get(vip.address());
+    if (instance == null || !facts.served().contains(vip.address())) {
       return Set.of();
     }
     return instance.seats().entrySet().stream()
@@ -80,8 +80,8 @@ public final class EndpointPolicy {
         .collect(Collectors.toSet());
   }
 
-  private static Verdict noPlace(EndpointFacts snapshot, VirtualAddress vip, NodeFacts node) {
-    Optional<String> ipv6 = Ipv6Causes.noPlace(snapshot, vip, node);
+  private static Verdict noPlace(EndpointFacts facts, VirtualAddress vip, NodeFacts node) {
+    Optional<String> ipv6 = Ipv6Causes.noPlace(facts, vip, node);
     if (ipv6.isPresent()) {
       return new Reject(EndpointReason.NO_INTERFACE_FOR_ADDRESS, ipv6.get());
     }
@@ -90,17 +90,17 @@ public final class EndpointPolicy {
       return new Reject(
           EndpointReason.NO_INTERFACE_FOR_ADDRESS,
           "%s: interface %s of node %s has no IPv4 address of the node, so the nodes cannot agree there"
-                  .formatted(subject(snapshot), nic.get().name(), node.name())
+                  .formatted(subject(facts), nic.get().name(), node.name())
               + " on the holder of %s. Give it one, or name another interface in %s."
-                  .formatted(address(snapshot, vip), field(snapshot, vip, "interface")));
+                  .formatted(address(facts, vip), field(facts, vip, "interface")));
     }
     if (vip.iface() != null) {
       return new Reject(
           EndpointReason.INTERFACE_MISSING,
           "%s: %s %s, of virtual IP %s, does not exist on node %s (it has %s). Correct it, or leave"
                   .formatted(
-                      subject(snapshot),
-                      field(snapshot, vip, "interface"),
+                      subject(facts),
+                      field(facts, vip, "interface"),
                       vip.iface(),
                       vip.address(),
                       node.name(),
@@ -113,51 +113,51 @@ public final class EndpointPolicy {
           EndpointReason.NO_INTERFACE_FOR_ADDRESS,
           "%s: the subnet of %s is on interface %s of node %s, whose name is not of the"
                   .formatted(
-                      subject(snapshot),
-                      address(snapshot, vip),
+                      subject(facts),
+                      address(facts, vip),
                       SpecPolicy.quoted(unusable.get().name()),
                       node.name())
               + " form %s. Correct the name there, or name another in %s."
-                  .formatted(NodeFacts.Nic.NAME.pattern(), field(snapshot, vip, "interface")));
+                  .formatted(NodeFacts.Nic.NAME.pattern(), field(facts, vip, "interface")));
     }
     return new Reject(
         EndpointReason.NO_INTERFACE_FOR_ADDRESS,
         "%s: no interface of node %s has a subnet that contains %s. Choose an address of the nodes'"
-                .formatted(subject(snapshot), node.name(), address(snapshot, vip))
-            + " subnet, or name %s.".formatted(field(snapshot, vip, "interface")));
+                .formatted(subject(facts), node.name(), address(facts, vip))
+            + " subnet, or name %s.".formatted(field(facts, vip, "interface")));
   }
 
   /** Checked only before the address is served, because later the node may be away for a while. */
-  static Verdict preferredNodeIsSelected(EndpointFacts snapshot, VirtualAddress vip) {
+  static Verdict preferredNodeIsSelected(EndpointFacts facts, VirtualAddress vip) {
     String preferred = vip.preferredNode();
     return preferred == null
-            || snapshot.served().contains(vip.address())
-            || snapshot.nodeFacts().stream().anyMatch(node -> node.name().equals(preferred))
+            || facts.served().contains(vip.address())
+            || facts.nodeFacts().stream().anyMatch(node -> node.name().equals(preferred))
         ? new Allow()
         : new Reject(
             EndpointReason.PREFERRED_NODE_MISSING,
             "%s: %s %s is not one of the nodes that spec.nodeSelector selects"
-                    .formatted(subject(snapshot), field(snapshot, vip, "preferredNode"), preferred)
+                    .formatted(subject(facts), field(facts, vip, "preferredNode"), preferred)
                 + " (%s). Correct it, or leave it out."
                     .formatted(
                         String.join(
-                            ", ", snapshot.nodeFacts().stream().map(NodeFacts::name).toList())));
+                            ", ", facts.nodeFacts().stream().map(NodeFacts::name).toList())));
   }
 
   private static String nics(NodeFacts node) {
     return String.join(", ", node.interfaces().map(NodeFacts.Nic::name).toList());
   }
 
-  static String subject(EndpointFacts snapshot) {
-    return "ControlPlaneEndpoint " + snapshot.name();
+  static String subject(EndpointFacts facts) {
+    return "ControlPlaneEndpoint " + facts.name();
   }
 
-  static String field(EndpointFacts snapshot, VirtualAddress vip, String name) {
+  static String field(EndpointFacts facts, VirtualAddress vip, String name) {
     return "spec.virtualIPs[%d].%s".formatted(vip.index(), name);
   }
 
   /** Describes the address by its field and value. */
-  static String address(EndpointFacts snapshot, VirtualAddress vip) {
-    return field(snapshot, vip, "address") + " " + vip.address();
+  static String address(EndpointFacts facts, VirtualAddress vip) {
+    return field(facts, vip, "address") + " " + vip.address();
   }
 }

@@ -24,24 +24,24 @@ final class Ipv6Causes {
   private Ipv6Causes() {}
 
   /** The message; empty for IPv4, and for causes that both families have. */
-  static Optional<String> noPlace(EndpointFacts snapshot, VirtualAddress vip, NodeFacts node) {
+  static Optional<String> noPlace(EndpointFacts facts, VirtualAddress vip, NodeFacts node) {
     if (vip.address().family() == Family.IPV4) {
       return Optional.empty();
     }
     return Placement.interfaceFor(node, vip)
-        .map(nic -> noSource(snapshot, node, nic))
-        .or(() -> vip.iface() == null ? noSubnet(snapshot, vip, node) : Optional.empty())
+        .map(nic -> noSource(facts, node, nic))
+        .or(() -> vip.iface() == null ? noSubnet(facts, vip, node) : Optional.empty())
         .map(
             cause ->
                 "%s: %s is an IPv6 address, but %s"
-                    .formatted(subject(snapshot), address(snapshot, vip), cause));
+                    .formatted(subject(facts), address(facts, vip), cause));
   }
 
-  private static String noSource(EndpointFacts snapshot, NodeFacts node, Nic nic) {
+  private static String noSource(EndpointFacts facts, NodeFacts node, Nic nic) {
     List<IpAddress> own =
         nic.ipv6().stream()
             .map(IpPrefix::address)
-            .filter(address -> !snapshot.addresses().contains(address))
+            .filter(address -> !facts.addresses().contains(address))
             .toList();
     String has =
         own.isEmpty()
@@ -54,7 +54,7 @@ final class Ipv6Causes {
   }
 
   private static Optional<String> noSubnet(
-      EndpointFacts snapshot, VirtualAddress vip, NodeFacts node) {
+      EndpointFacts facts, VirtualAddress vip, NodeFacts node) {
     if (node.interfaces().allMatch(nic -> nic.ipv6().isEmpty())) {
       return Optional.of(
           "node %s has %s. Give each node an address of that subnet, or remove the entry."
@@ -77,7 +77,7 @@ final class Ipv6Causes {
                 "node %s has its address as a /128 without a subnet, as DHCPv6 gives it. Set %s to %s."
                     .formatted(
                         node.name(),
-                        field(snapshot, vip, "interface"),
+                        field(facts, vip, "interface"),
                         SpecPolicy.quoted(nic.name())));
   }
 }

@@ -18,16 +18,16 @@ public final class LastBackend {
   private LastBackend() {}
 
   /** Checks whether the API servers that are not in the plan may be removed. */
-  public static Verdict mayLeave(EndpointFacts snapshot, EndpointPlan plan) {
+  public static Verdict mayLeave(EndpointFacts facts, EndpointPlan plan) {
     List<String> staying = plan.backends().stream().map(Backend::name).toList();
     Set<String> leaving =
-        new TreeSet<>(ServerList.stored(snapshot.name(), snapshot.configMaps()).names());
+        new TreeSet<>(ServerList.stored(facts.name(), facts.configMaps()).names());
     leaving.removeAll(staying);
     // An older agent does not name the API servers that are down, so only named ones count. If no
     // API server answers, the change cannot make it worse and may repair it.
     if (leaving.isEmpty()
-        || !snapshot.anyBackendUp()
-        || !Set.copyOf(snapshot.backendsDown()).containsAll(staying)) {
+        || !facts.anyBackendUp()
+        || !Set.copyOf(facts.backendsDown()).containsAll(staying)) {
       return new Verdict.Allow();
     }
     return new Verdict.Hold(

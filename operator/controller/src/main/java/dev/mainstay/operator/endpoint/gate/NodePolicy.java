@@ -17,18 +17,18 @@ import java.util.TreeSet;
 final class NodePolicy {
   private NodePolicy() {}
 
-  static Verdict nodesAreComplete(EndpointFacts snapshot) {
-    Set<String> missing = missing(snapshot);
+  static Verdict nodesAreComplete(EndpointFacts facts) {
+    Set<String> missing = missing(facts);
     List<String> nowhere =
-        snapshot.nodeFacts().stream().map(NodeFacts::name).filter(missing::contains).toList();
+        facts.nodeFacts().stream().map(NodeFacts::name).filter(missing::contains).toList();
     if (!nowhere.isEmpty()) {
       return new Hold(
           EndpointReason.NODE_LIST_SHRANK,
           "%s: Node %s no longer has an %saddress of type InternalIP; nothing is changed until it"
                   .formatted(
-                      EndpointPolicy.subject(snapshot),
+                      EndpointPolicy.subject(facts),
                       String.join(", ", nowhere),
-                      snapshot.hasIpv6() ? "" : "IPv4 ")
+                      facts.hasIpv6() ? "" : "IPv4 ")
               + " does. Check its kubelet and the cloud controller, or delete the Node.");
     }
     return missing.isEmpty()
@@ -36,7 +36,7 @@ final class NodePolicy {
         : new Hold(
             EndpointReason.NODE_LIST_SHRANK,
             "%s: the node list lacks %s, but the API server did not confirm that they are gone;"
-                    .formatted(EndpointPolicy.subject(snapshot), String.join(", ", missing))
+                    .formatted(EndpointPolicy.subject(facts), String.join(", ", missing))
                 + " nothing is changed until it does.");
   }
 
@@ -44,57 +44,53 @@ final class NodePolicy {
    * Nodes that may only seem to have left: the API server did not confirm that they are gone, or
    * they have a place in VRRP and their Node names no address.
    */
-  private static Set<String> missing(EndpointFacts snapshot) {
-    Set<String> missing = new TreeSet<>(snapshot.shrink().unconfirmed());
-    snapshot.nodeFacts().stream()
-        .filter(node -> node.address() == null && snapshot.allocation().seats(node.name()))
+  private static Set<String> missing(EndpointFacts facts) {
+    Set<String> missing = new TreeSet<>(facts.shrink().unconfirmed());
+    facts.nodeFacts().stream()
+        .filter(node -> node.address() == null && facts.allocation().seats(node.name()))
         .forEach(node -> missing.add(node.name()));
     return missing;
   }
 
-  static Verdict nodesAreSelected(EndpointFacts snapshot) {
-    return snapshot.nodeFacts().isEmpty()
+  static Verdict nodesAreSelected(EndpointFacts facts) {
+    return facts.nodeFacts().isEmpty()
         ? new Reject(
             EndpointReason.NO_NODES_SELECTED,
             "%s: spec.nodeSelector %s matches no node. Label the control-plane nodes, or correct the"
                     .formatted(
-                        EndpointPolicy.subject(snapshot),
-                        Node.selectorText(snapshot.spec().nodeLabels()))
+                        EndpointPolicy.subject(facts), Node.selectorText(facts.spec().nodeLabels()))
                 + " selector.")
         : new Allow();
   }
 
   /** Such nodes take no part, so no agent would ever report. */
-  static Verdict someNodeHasIpv4IfNeeded(EndpointFacts snapshot) {
+  static Verdict someNodeHasIpv4IfNeeded(EndpointFacts facts) {
     List<Node> selected =
-        snapshot.cluster().nodes().stream()
-            .filter(n -> snapshot.nodes().containsKey(n.name()))
-            .toList();
+        facts.cluster().nodes().stream().filter(n -> facts.nodes().containsKey(n.name())).toList();
     boolean onlyIpv6 =
         selected.stream().noneMatch(node -> node.internalIp(Family.IPV4).isPresent())
             && selected.stream().anyMatch(node -> node.internalIp(Family.IPV6).isPresent());
     return onlyIpv6
-            && !snapshot.hasIpv6()
-            && snapshot.nodes().keySet().stream().noneMatch(snapshot.allocation()::seats)
+            && !facts.hasIpv6()
+            && facts.nodes().keySet().stream().noneMatch(facts.allocation()::seats)
         ? new Reject(
             EndpointReason.NO_INTERFACE_FOR_ADDRESS,
             ("%s: spec.virtualIPs has only IPv4 addresses, but the InternalIPs of nodes %s are IPv6."
                     + " Choose an IPv6 address of their subnet, or add an IPv4 address to each kubelet's"
                     + " --node-ip.")
                 .formatted(
-                    EndpointPolicy.subject(snapshot), String.join(", ", snapshot.nodes().keySet())))
+                    EndpointPolicy.subject(facts), String.join(", ", facts.nodes().keySet())))
         : new Allow();
   }
 
-  static Verdict someAgentReports(EndpointFacts snapshot) {
-    return snapshot.nodeFacts().stream().anyMatch(node -> node.agent().isPresent())
+  static Verdict someAgentReports(EndpointFacts facts) {
+    return facts.nodeFacts().stream().anyMatch(node -> node.agent().isPresent())
         ? new Allow()
         : new Hold(
             EndpointReason.WAITING_FOR_AGENTS,
             "%s: no agent of nodes %s has reported yet."
                 .formatted(
-                    EndpointPolicy.subject(snapshot),
-                    String.join(
-                        ", ", snapshot.nodeFacts().stream().map(NodeFacts::name).toList())));
+                    EndpointPolicy.subject(facts),
+                    String.join(", ", facts.nodeFacts().stream().map(NodeFacts::name).toList())));
   }
 }

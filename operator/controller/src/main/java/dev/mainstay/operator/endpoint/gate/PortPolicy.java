@@ -23,77 +23,76 @@ public final class PortPolicy {
   private PortPolicy() {}
 
   /** Load balancers that run keep their port. Otherwise the older resource gets it. */
-  static Verdict isOurs(EndpointFacts snapshot) {
-    int port = snapshot.spec().port();
-    if (!needsPort(snapshot) || snapshot.planes().own().ports().contains(port)) {
+  static Verdict isOurs(EndpointFacts facts) {
+    int port = facts.spec().port();
+    if (!needsPort(facts) || facts.planes().own().ports().contains(port)) {
       return new Allow();
     }
     return Stream.concat(
-            snapshot.planes().others().entrySet().stream()
+            facts.planes().others().entrySet().stream()
                 .filter(other -> other.getValue().ports().contains(port))
                 // A resource that wants its address, too, is told how to take it over.
                 .filter(
                     other ->
-                        snapshot.addresses().stream()
-                            .noneMatch(a -> leftBy(snapshot, a, other.getKey())))
+                        facts.addresses().stream().noneMatch(a -> leftBy(facts, a, other.getKey())))
                 .map(Map.Entry::getKey),
-            snapshot.cluster().older().stream()
+            facts.cluster().older().stream()
                 .filter(other -> other.spec().port() == port)
                 .map(EndpointFacts.Other::name))
         .findFirst()
-        .map(other -> taken(snapshot, other))
+        .map(other -> taken(facts, other))
         .orElse(new Allow());
   }
 
-  private static boolean leftBy(EndpointFacts snapshot, IpAddress address, String deleted) {
-    return snapshot.leftovers().owner(address).filter(deleted::equals).isPresent();
+  private static boolean leftBy(EndpointFacts facts, IpAddress address, String deleted) {
+    return facts.leftovers().owner(address).filter(deleted::equals).isPresent();
   }
 
-  private static Verdict taken(EndpointFacts snapshot, String other) {
+  private static Verdict taken(EndpointFacts facts, String other) {
     return new Reject(
         EndpointReason.PORT_TAKEN,
         ("%s: spec.port %d is already used by ControlPlaneEndpoint %s, and both would share it"
                 + " silently. Choose another port, or %s")
             .formatted(
-                EndpointPolicy.subject(snapshot),
-                snapshot.spec().port(),
+                EndpointPolicy.subject(facts),
+                facts.spec().port(),
                 other,
-                snapshot.leftovers().names().contains(other)
+                facts.leftovers().names().contains(other)
                     ? "remove what that deleted resource left behind: "
-                        + snapshot.leftovers().removal(List.of(other))
+                        + facts.leftovers().removal(List.of(other))
                     : "add the address to %s.".formatted(other)));
   }
 
-  static Verdict isFree(EndpointFacts snapshot) {
+  static Verdict isFree(EndpointFacts facts) {
     Set<String> balanced =
-        snapshot.planes().own().hasOtherPortThan(snapshot.spec().port())
+        facts.planes().own().hasOtherPortThan(facts.spec().port())
             ? Set.of()
-            : balancedNodes(snapshot);
-    for (NodeFacts node : snapshot.nodeFacts()) {
+            : balancedNodes(facts);
+    for (NodeFacts node : facts.nodeFacts()) {
       Optional<NodeFacts.AgentFacts> agent = node.agent();
       if (agent.isPresent()
-          && needsPort(snapshot)
+          && needsPort(facts)
           && !balanced.contains(node.name())
-          && agent.get().listening().contains(snapshot.spec().port())) {
+          && agent.get().listening().contains(facts.spec().port())) {
         return new Reject(
             EndpointReason.PORT_IN_USE_ON_NODE,
             ("%s: spec.port %d is in use by another program on node %s. If that serves your API, %s."
                     + " Choose another port otherwise, for example %d.")
                 .formatted(
-                    EndpointPolicy.subject(snapshot),
-                    snapshot.spec().port(),
+                    EndpointPolicy.subject(facts),
+                    facts.spec().port(),
                     node.name(),
                     AddressConflicts.MIGRATE,
-                    freePort(snapshot)));
+                    freePort(facts)));
       }
     }
     return new Allow();
   }
 
   /** The first port from 8443 on that no node listens on. */
-  private static int freePort(EndpointFacts snapshot) {
+  private static int freePort(EndpointFacts facts) {
     Set<Integer> used =
-        snapshot.nodeFacts().stream()
+        facts.nodeFacts().stream()
             .flatMap(node -> node.agent().stream())
             .flatMap(agent -> agent.listening().stream())
             .collect(Collectors.toSet());
@@ -107,18 +106,18 @@ public final class PortPolicy {
    * Whether the load balancers' other ports are free on nodes where none of them runs yet. The
    * endpoint keeps its ports, so the other program has to change its port.
    */
-  public static Verdict slotIsFree(EndpointFacts snapshot) {
-    var slot = new PortSlot(snapshot.allocation().slot());
-    Set<String> balanced = balancedNodes(snapshot);
-    for (NodeFacts node : snapshot.nodeFacts()) {
-      for (int port : snapshot.clientPort().slotPorts(slot)) {
+  public static Verdict slotIsFree(EndpointFacts facts) {
+    var slot = new PortSlot(facts.allocation().slot());
+    Set<String> balanced = balancedNodes(facts);
+    for (NodeFacts node : facts.nodeFacts()) {
+      for (int port : facts.clientPort().slotPorts(slot)) {
         if (!balanced.contains(node.name())
             && node.agent().isPresent()
             && node.agent().get().listening().contains(port)) {
           return new Reject(
               EndpointReason.PORT_IN_USE_ON_NODE,
               "%s: port %d is in use by another program on node %s, but the load balancers need it. Stop"
-                      .formatted(EndpointPolicy.subject(snapshot), port, node.name())
+                      .formatted(EndpointPolicy.subject(facts), port, node.name())
                   + " that program there, or let it use a port outside %d to %d."
                       .formatted(PortSlot.LOWEST_PORT, PortSlot.HIGHEST_PORT));
         }
@@ -130,13 +129,13 @@ public final class PortPolicy {
   /**
    * Whether the load balancers need the clients' port, which only one program on each node can use.
    */
-  private static boolean needsPort(EndpointFacts snapshot) {
-    return snapshot.clientPort().redirectedPort().isEmpty();
+  private static boolean needsPort(EndpointFacts facts) {
+    return facts.clientPort().redirectedPort().isEmpty();
   }
 
   /** Nodes on which a load balancer of this endpoint has its ports already. */
-  private static Set<String> balancedNodes(EndpointFacts snapshot) {
-    return snapshot.pods().stream()
+  private static Set<String> balancedNodes(EndpointFacts facts) {
+    return facts.pods().stream()
         .filter(pod -> Component.of(pod).filter(Component::balances).isPresent())
         .map(pod -> pod.getSpec().getNodeName())
         .filter(Objects::nonNull)

@@ -37,20 +37,20 @@ final class SpecPolicy {
 
   private SpecPolicy() {}
 
-  static List<Verdict> verdicts(EndpointFacts snapshot) {
+  static List<Verdict> verdicts(EndpointFacts facts) {
     List<Verdict> verdicts = new ArrayList<>();
-    verdicts.addAll(textsAreInTheirGrammar(snapshot));
-    verdicts.add(nodesAreFewEnough(snapshot));
-    verdicts.add(nodesDiffer(snapshot));
-    for (VirtualAddress vip : snapshot.virtualIps()) {
-      verdicts.add(addressIsAHosts(snapshot, vip));
+    verdicts.addAll(textsAreInTheirGrammar(facts));
+    verdicts.add(nodesAreFewEnough(facts));
+    verdicts.add(nodesDiffer(facts));
+    for (VirtualAddress vip : facts.virtualIps()) {
+      verdicts.add(addressIsAHosts(facts, vip));
     }
     return verdicts;
   }
 
-  private static List<Verdict> textsAreInTheirGrammar(EndpointFacts snapshot) {
+  private static List<Verdict> textsAreInTheirGrammar(EndpointFacts facts) {
     List<Verdict> verdicts = new ArrayList<>();
-    List<VirtualIP> entries = snapshot.spec().virtualIPs();
+    List<VirtualIP> entries = facts.spec().virtualIPs();
     for (VirtualIP vip : entries) {
       String field = "spec.virtualIPs[%d].".formatted(entries.indexOf(vip));
       if (IpAddress.parse(String.valueOf(vip.address()))
@@ -60,52 +60,51 @@ final class SpecPolicy {
           .isEmpty()) {
         verdicts.add(
             malformed(
-                snapshot,
+                facts,
                 field + "address",
                 vip.address(),
                 "an IPv4 address, or an IPv6 address in the form of RFC 5952"));
       }
-      verdicts.add(matches(snapshot, field + "interface", vip.iface(), NodeFacts.Nic.NAME));
-      verdicts.add(matches(snapshot, field + "preferredNode", vip.preferredNode(), NODE));
+      verdicts.add(matches(facts, field + "interface", vip.iface(), NodeFacts.Nic.NAME));
+      verdicts.add(matches(facts, field + "preferredNode", vip.preferredNode(), NODE));
     }
-    verdicts.add(
-        matches(snapshot, "spec.healthCheck.path", snapshot.spec().healthCheck().path(), PATH));
-    snapshot
+    verdicts.add(matches(facts, "spec.healthCheck.path", facts.spec().healthCheck().path(), PATH));
+    facts
         .spec()
         .nodeLabels()
         .forEach(
             (key, value) -> {
-              verdicts.add(matches(snapshot, "spec.nodeSelector.matchLabels", key, LABEL_KEY));
-              verdicts.add(matches(snapshot, "spec.nodeSelector.matchLabels", value, LABEL_VALUE));
+              verdicts.add(matches(facts, "spec.nodeSelector.matchLabels", key, LABEL_KEY));
+              verdicts.add(matches(facts, "spec.nodeSelector.matchLabels", value, LABEL_VALUE));
             });
     return verdicts;
   }
 
   private static Verdict matches(
-      EndpointFacts snapshot, String field, @Nullable String text, Pattern grammar) {
+      EndpointFacts facts, String field, @Nullable String text, Pattern grammar) {
     return text == null || grammar.matcher(text).matches()
         ? new Allow()
-        : malformed(snapshot, field, text, "of the form " + grammar.pattern());
+        : malformed(facts, field, text, "of the form " + grammar.pattern());
   }
 
   private static Verdict malformed(
-      EndpointFacts snapshot, String field, @Nullable String text, String wanted) {
+      EndpointFacts facts, String field, @Nullable String text, String wanted) {
     return new Reject(
         EndpointReason.MALFORMED_FIELD,
         "ControlPlaneEndpoint %s: %s %s is not %s. Correct it."
-            .formatted(snapshot.name(), field, quoted(text), wanted));
+            .formatted(facts.name(), field, quoted(text), wanted));
   }
 
-  private static Verdict nodesAreFewEnough(EndpointFacts snapshot) {
-    return snapshot.nodeFacts().size() <= MAX_NODES
+  private static Verdict nodesAreFewEnough(EndpointFacts facts) {
+    return facts.nodeFacts().size() <= MAX_NODES
         ? new Allow()
         : new Reject(
             EndpointReason.TOO_MANY_NODES,
             "ControlPlaneEndpoint %s: spec.nodeSelector %s matches %d nodes, at most %d can share an"
                     .formatted(
-                        snapshot.name(),
-                        Node.selectorText(snapshot.spec().nodeLabels()),
-                        snapshot.nodeFacts().size(),
+                        facts.name(),
+                        Node.selectorText(facts.spec().nodeLabels()),
+                        facts.nodeFacts().size(),
                         MAX_NODES)
                 + " address. Correct the labels of the nodes: only control-plane nodes may match.");
   }
@@ -114,24 +113,24 @@ final class SpecPolicy {
    * Rejects two nodes with the same address: keepalived could not tell them apart, and HAProxy
    * would count one API server twice.
    */
-  private static Verdict nodesDiffer(EndpointFacts snapshot) {
+  private static Verdict nodesDiffer(EndpointFacts facts) {
     Map<IpAddress, String> nodeByAddress = new TreeMap<>();
-    for (NodeFacts node : snapshot.nodeFacts()) {
+    for (NodeFacts node : facts.nodeFacts()) {
       IpAddress address = node.address();
       String other = address == null ? null : nodeByAddress.put(address, node.name());
       if (other != null) {
         return new Reject(
             EndpointReason.NODES_SHARE_ADDRESS,
             "ControlPlaneEndpoint %s: nodes %s and %s both have the InternalIP %s. Correct the"
-                    .formatted(snapshot.name(), other, node.name(), address)
+                    .formatted(facts.name(), other, node.name(), address)
                 + " kubelet's --node-ip on one of them, or delete the Node object that is left over.");
       }
     }
     return new Allow();
   }
 
-  private static Verdict addressIsAHosts(EndpointFacts snapshot, VirtualAddress vip) {
-    return snapshot.nodeFacts().stream()
+  private static Verdict addressIsAHosts(EndpointFacts facts, VirtualAddress vip) {
+    return facts.nodeFacts().stream()
         .flatMap(NodeFacts::interfaces)
         .flatMap(nic -> nic.addresses().stream())
         .filter(cidr -> cidr.reserves(vip.address()))
@@ -142,8 +141,8 @@ final class SpecPolicy {
                     EndpointReason.ADDRESS_NOT_USABLE,
                     "ControlPlaneEndpoint %s: %s is the %s of the"
                             .formatted(
-                                snapshot.name(),
-                                EndpointPolicy.address(snapshot, vip),
+                                facts.name(),
+                                EndpointPolicy.address(facts, vip),
                                 vip.address().family() == Family.IPV4
                                     ? "network or broadcast address"
                                     : "first address, on which routers answer,")

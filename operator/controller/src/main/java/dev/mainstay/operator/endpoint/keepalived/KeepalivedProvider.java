@@ -29,18 +29,18 @@ public final class KeepalivedProvider implements Provider {
   }
 
   @Override
-  public Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan) {
-    Map<String, String> running = snapshot.running();
+  public Map<String, String> texts(EndpointFacts facts, EndpointPlan plan) {
+    Map<String, String> running = facts.running();
     boolean confirmed =
-        snapshot.nodeConfigs().entrySet().stream()
-            .filter(written -> snapshot.ready(written.getKey()))
+        facts.nodeConfigs().entrySet().stream()
+            .filter(written -> facts.ready(written.getKey()))
             .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
     Map<String, String> texts =
-        NodeTexts.of(plan, snapshot.generation(), snapshot.nodeConfigs(), confirmed);
+        NodeTexts.of(plan, facts.generation(), facts.nodeConfigs(), confirmed);
     texts.replaceAll(
-        (node, text) -> VacantAddresses.stillYielding(node, text, snapshot.nodeConfigs(), running));
-    boolean changes = !Predecessor.of(snapshot).isEmpty() || snapshot.keepsAddress();
-    if (changes || snapshot.former().kubeVip() != null) {
+        (node, text) -> VacantAddresses.stillYielding(node, text, facts.nodeConfigs(), running));
+    boolean changes = !Predecessor.of(facts).isEmpty() || facts.keepsAddress();
+    if (changes || facts.former().kubeVip() != null) {
       int port = changes ? 0 : FormerOwners.KUBE_VIP_PORT;
       texts.replaceAll((node, text) -> NodeConfig.read(text).awaiting(port).text());
     }
@@ -50,8 +50,8 @@ public final class KeepalivedProvider implements Provider {
   /** Until the kube-vips of a resource that had the other provider are gone, they have them. */
   @Override
   public Map<Component, Set<String>> holding(
-      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts) {
-    Map<Component, Set<String>> predecessor = Predecessor.of(snapshot);
+      EndpointFacts facts, EndpointPlan plan, Map<String, String> texts) {
+    Map<Component, Set<String>> predecessor = Predecessor.of(facts);
     return predecessor.isEmpty() ? Map.of(Component.VIP, texts.keySet()) : predecessor;
   }
 }

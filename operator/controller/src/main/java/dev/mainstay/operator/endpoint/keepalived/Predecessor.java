@@ -23,13 +23,13 @@ final class Predecessor {
    * not count once its DaemonSet is gone. If only the kubelet is dead, the agent says whether the
    * pod still has an address.
    */
-  static Map<Component, Set<String>> of(EndpointFacts snapshot) {
+  static Map<Component, Set<String>> of(EndpointFacts facts) {
     Map<Component, Set<String>> found = new TreeMap<>();
-    snapshot.daemonSets().keySet().stream()
+    facts.daemonSets().keySet().stream()
         .filter(Component::further)
         .forEach(component -> found.put(component, new TreeSet<>()));
-    snapshot.pods().stream()
-        .filter(pod -> mayServe(snapshot, pod))
+    facts.pods().stream()
+        .filter(pod -> mayServe(facts, pod))
         .forEach(
             pod ->
                 Component.of(pod)
@@ -42,14 +42,14 @@ final class Predecessor {
     return found;
   }
 
-  private static boolean mayServe(EndpointFacts snapshot, Pod pod) {
+  private static boolean mayServe(EndpointFacts facts, Pod pod) {
     String node = String.valueOf(pod.getSpec().getNodeName());
-    NodeReport report = snapshot.reports().get(node);
+    NodeReport report = facts.reports().get(node);
     boolean present = report != null && report.vrrp().stream().anyMatch(NodeReport.Vrrp::present);
     String deleted = pod.getMetadata().getDeletionTimestamp();
     boolean stuck =
         deleted != null
-            && Duration.between(Instant.parse(deleted), snapshot.now()).compareTo(STUCK) > 0;
-    return present || (snapshot.ready(node) && !stuck);
+            && Duration.between(Instant.parse(deleted), facts.now()).compareTo(STUCK) > 0;
+    return present || (facts.ready(node) && !stuck);
   }
 }

@@ -23,18 +23,16 @@ final class BgpObjections {
   private BgpObjections() {}
 
   /** {@code image}: of kube-vip. */
-  static Verdict of(EndpointFacts snapshot, String image, Bgp bgp) {
+  static Verdict of(EndpointFacts facts, String image, Bgp bgp) {
     return Verdict.strictest(
         List.of(
-            Objections.always(snapshot, image),
-            peersAreOurs(snapshot, bgp),
-            addressesAreOutside(snapshot)));
+            Objections.always(facts, image), peersAreOurs(facts, bgp), addressesAreOutside(facts)));
   }
 
   /** A router accepts only one session from each node. */
-  private static Verdict peersAreOurs(EndpointFacts snapshot, Bgp bgp) {
+  private static Verdict peersAreOurs(EndpointFacts facts, Bgp bgp) {
     Set<String> peers = bgp.peers().stream().map(Peer::address).collect(Collectors.toSet());
-    for (Other other : snapshot.cluster().older()) {
+    for (Other other : facts.cluster().older()) {
       Bgp theirs = other.spec().kubeVip().bgp();
       if (!other.spec().routed() || theirs == null) {
         continue;
@@ -44,7 +42,7 @@ final class BgpObjections {
       if (shared.isPresent()) {
         return refused(
             "%sspec.kubeVip.bgp.peers names %s, as ControlPlaneEndpoint %s does, but a router accepts only"
-                    .formatted(subject(snapshot), shared.get(), other.name())
+                    .formatted(subject(facts), shared.get(), other.name())
                 + " one session from a node. Add the virtual IPs to %s instead."
                     .formatted(other.name()));
       }
@@ -52,15 +50,15 @@ final class BgpObjections {
     return new Allow();
   }
 
-  private static Verdict addressesAreOutside(EndpointFacts snapshot) {
-    for (VirtualAddress vip : snapshot.virtualIps()) {
+  private static Verdict addressesAreOutside(EndpointFacts facts) {
+    for (VirtualAddress vip : facts.virtualIps()) {
       if (vip.iface() != null) {
         return refused(
             "%s%s.interface is set, but with BGP the address is on the loopback interface. Leave it out."
-                .formatted(subject(snapshot), field(snapshot, vip)));
+                .formatted(subject(facts), field(facts, vip)));
       }
       Optional<IpPrefix> subnet =
-          snapshot.nodeFacts().stream()
+          facts.nodeFacts().stream()
               .flatMap(NodeFacts::interfaces)
               .flatMap(nic -> nic.addresses().stream())
               .filter(cidr -> !cidr.isHost() && cidr.contains(vip.address()))
@@ -68,7 +66,7 @@ final class BgpObjections {
       if (subnet.isPresent()) {
         return refused(
             "%s%s.address %s is in a subnet of the nodes (%s), whose hosts would not ask the router for it."
-                    .formatted(subject(snapshot), field(snapshot, vip), vip.address(), subnet.get())
+                    .formatted(subject(facts), field(facts, vip), vip.address(), subnet.get())
                 + " Choose an address outside of it.");
       }
     }

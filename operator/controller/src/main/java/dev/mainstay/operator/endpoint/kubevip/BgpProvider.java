@@ -39,16 +39,16 @@ public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
   private static final int LIFETIME_SECONDS = 60;
 
   @Override
-  public Verdict mayServe(EndpointFacts snapshot) {
-    return BgpObjections.of(snapshot, image, bgp);
+  public Verdict mayServe(EndpointFacts facts) {
+    return BgpObjections.of(facts, image, bgp);
   }
 
   @Override
-  public Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan) {
+  public Map<String, String> texts(EndpointFacts facts, EndpointPlan plan) {
     return NodeTexts.of(
         plan,
-        snapshot.generation(),
-        snapshot.nodeConfigs(),
+        facts.generation(),
+        facts.nodeConfigs(),
         Map.of(),
         1000 * bgp.holdTimeSeconds(),
         LIFETIME_SECONDS);
@@ -68,7 +68,7 @@ public record BgpProvider(String image, Bgp bgp) implements AnyKubeVip {
 
   @Override
   public Map<Component, Set<String>> holding(
-      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts) {
+      EndpointFacts facts, EndpointPlan plan, Map<String, String> texts) {
     return Group.nodes(plan, texts);
   }
 

@@ -22,18 +22,18 @@ final class Kept {
    * By node, the addresses that it keeps until a kube-vip has them. It keeps none whose network it
    * lacks: nobody could reach it there, and the change would never end.
    */
-  static Map<String, Set<IpAddress>> of(EndpointFacts snapshot, Connectivity links) {
+  static Map<String, Set<IpAddress>> of(EndpointFacts facts, Connectivity links) {
     Map<String, Set<IpAddress>> kept = new TreeMap<>();
     Map<String, NodeConfig> configs = new TreeMap<>();
-    snapshot.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
+    facts.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
     configs.forEach(
         (node, config) -> {
           Set<IpAddress> addresses = new TreeSet<>();
-          snapshot.addresses().stream()
+          facts.addresses().stream()
               .filter(
                   address ->
                       config.keeps(address)
-                          ? !isOver(snapshot, links, node, address)
+                          ? !isOver(facts, links, node, address)
                           // The other nodes hand their addresses over to this one by VRRP.
                           : keepaliveds(configs, links, address).equals(List.of(node)))
               .forEach(addresses::add);
@@ -47,10 +47,10 @@ final class Kept {
    * an address go only when kube-vip has shown with another one that it starts.
    */
   private static boolean isOver(
-      EndpointFacts snapshot, Connectivity links, String node, IpAddress address) {
+      EndpointFacts facts, Connectivity links, String node, IpAddress address) {
     return links.isOffline(node, address)
-        ? snapshot.addresses().stream().anyMatch(any -> kubeVipHas(snapshot, any))
-        : kubeVipHas(snapshot, address);
+        ? facts.addresses().stream().anyMatch(any -> kubeVipHas(facts, any))
+        : kubeVipHas(facts, address);
   }
 
   /** Nodes that still run keepalived on the network of this address. */
@@ -67,11 +67,11 @@ final class Kept {
    * Before kube-vip runs, an old report may still name the keepalived that has just ended. The
    * answer on the address does not count, because none arrives while its network is dead.
    */
-  private static boolean kubeVipHas(EndpointFacts snapshot, IpAddress address) {
-    HolderObservation sight = snapshot.holders().own();
-    Set<String> kernels = sight.kernels().getOrDefault(address, Set.of());
-    return snapshot.runsFurther()
+  private static boolean kubeVipHas(EndpointFacts facts, IpAddress address) {
+    HolderObservation observation = facts.holders().own();
+    Set<String> kernels = observation.kernels().getOrDefault(address, Set.of());
+    return facts.runsFurther()
         && kernels.size() == 1
-        && kernels.equals(sight.claims().get(address));
+        && kernels.equals(observation.claims().get(address));
   }
 }

@@ -38,17 +38,17 @@ import java.util.stream.Stream;
 public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
-  public Verdict mayServe(EndpointFacts snapshot) {
-    return Objections.of(snapshot, image);
+  public Verdict mayServe(EndpointFacts facts) {
+    return Objections.of(facts, image);
   }
 
   @Override
-  public Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan) {
+  public Map<String, String> texts(EndpointFacts facts, EndpointPlan plan) {
     return NodeTexts.of(
         plan,
-        snapshot.generation(),
-        snapshot.nodeConfigs(),
-        Kept.of(snapshot, Connectivity.of(snapshot, plan)),
+        facts.generation(),
+        facts.nodeConfigs(),
+        Kept.of(facts, Connectivity.of(facts, plan)),
         takeoverMillis(lease),
         0); // kube-vip runs in another pod than anything that could renew its address
   }
@@ -66,8 +66,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
    */
   @Override
   public Map<Component, Set<String>> holding(
-      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts) {
-    Connectivity links = Connectivity.of(snapshot, plan);
+      EndpointFacts facts, EndpointPlan plan, Map<String, String> texts) {
+    Connectivity links = Connectivity.of(facts, plan);
     Map<Component, Set<String>> holding = new TreeMap<>();
     for (Group group : Group.of(plan, texts)) {
       Set<String> nodes = new TreeSet<>(group.nodes());
@@ -75,7 +75,7 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
       holding.put(group.component(), nodes);
     }
     Set<String> former = new TreeSet<>();
-    snapshot
+    facts
         .nodeConfigs()
         .forEach(
             (node, text) -> {
@@ -92,8 +92,8 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
 
   @Override
   public Optional<RolloutStep> repair(
-      EndpointFacts snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
-    return new LeaseRepair(snapshot, plan, state, faults).next(lease);
+      EndpointFacts facts, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+    return new LeaseRepair(facts, plan, state, faults).next(lease);
   }
 
   /**

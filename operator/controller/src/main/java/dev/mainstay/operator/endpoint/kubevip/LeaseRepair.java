@@ -31,7 +31,7 @@ final class LeaseRepair {
   /** A report may be two seconds older than the Lease, and more on a busy node. */
   static final Duration PATIENCE = Duration.ofSeconds(5);
 
-  private final EndpointFacts snapshot;
+  private final EndpointFacts facts;
   private final RolloutState state;
   private final LeaseFaults faults;
   private final Collection<Group> groups;
@@ -52,12 +52,12 @@ final class LeaseRepair {
     }
   }
 
-  LeaseRepair(EndpointFacts snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
-    this.snapshot = snapshot;
+  LeaseRepair(EndpointFacts facts, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+    this.facts = facts;
     this.state = state;
     this.faults = faults;
     this.groups = Group.of(plan, state.wantedConfigs());
-    this.links = Connectivity.of(snapshot, plan);
+    this.links = Connectivity.of(facts, plan);
   }
 
   Optional<RolloutStep> next(Lease lease) {
@@ -79,7 +79,7 @@ final class LeaseRepair {
   }
 
   private List<Member> members() {
-    Map<String, NodeReport> reports = snapshot.reports();
+    Map<String, NodeReport> reports = facts.reports();
     List<Member> members = new ArrayList<>();
     for (Group group : groups) {
       for (String node : group.nodes()) {
@@ -98,7 +98,7 @@ final class LeaseRepair {
   }
 
   private boolean hasLease(Member member) {
-    Map<IpAddress, Set<String>> leases = snapshot.holders().own().claims();
+    Map<IpAddress, Set<String>> leases = facts.holders().own().claims();
     return member.addresses().stream()
         .anyMatch(
             vrrp -> leases.getOrDefault(vrrp.address(), Set.of()).contains(member.pod().node()));
@@ -112,12 +112,12 @@ final class LeaseRepair {
         .filter(other -> other.group().network() == network && !other.equals(holder))
         .filter(other -> other.isIn("BACKUP") && other.pod().ready())
         .map(other -> other.pod().node())
-        .filter(node -> snapshot.ready(node) && reachesTheApi(node))
-        .min(Comparator.comparing(snapshot.drain()::releases).thenComparing(snapshot::cordoned))
+        .filter(node -> facts.ready(node) && reachesTheApi(node))
+        .min(Comparator.comparing(facts.drain()::releases).thenComparing(facts::cordoned))
         .<RolloutStep>map(
             successor ->
                 new PassLeases(
-                    Map.of(Names.lease(snapshot.name(), network), Map.of(pod.node(), pod.name())),
+                    Map.of(Names.lease(facts.name(), network), Map.of(pod.node(), pod.name())),
                     successor,
                     lease.durationSeconds(),
                     lease.retryPeriodSeconds(),
@@ -126,7 +126,7 @@ final class LeaseRepair {
   }
 
   private boolean reachesTheApi(String node) {
-    NodeReport report = snapshot.reports().get(node);
+    NodeReport report = facts.reports().get(node);
     return report != null && report.healthyLoadBalancers() > 0;
   }
 

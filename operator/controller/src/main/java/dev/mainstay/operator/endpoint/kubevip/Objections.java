@@ -17,13 +17,13 @@ final class Objections {
   private Objections() {}
 
   /** With a Lease for each network. {@code image}: of kube-vip. */
-  static Verdict of(EndpointFacts snapshot, String image) {
-    return Verdict.strictest(List.of(always(snapshot, image), leased(snapshot)));
+  static Verdict of(EndpointFacts facts, String image) {
+    return Verdict.strictest(List.of(always(facts, image), leased(facts)));
   }
 
   /** In every mode. */
-  static Verdict always(EndpointFacts snapshot, String image) {
-    String subject = subject(snapshot);
+  static Verdict always(EndpointFacts facts, String image) {
+    String subject = subject(facts);
     Optional<String> defect = Versions.defect(image);
     if (defect.isPresent()) {
       return new Reject(
@@ -31,19 +31,19 @@ final class Objections {
           "%sthe chart's value kubeVip.image names %s, but %s. Set the tag to v1.2.1."
               .formatted(subject, image, defect.get()));
     }
-    if (snapshot.spec().failover().preempt()) {
+    if (facts.spec().failover().preempt()) {
       return refused(
           subject
               + "spec.failover.preempt is true, but kube-vip has no priorities. Set it to false.");
     }
-    for (VirtualAddress vip : snapshot.virtualIps()) {
+    for (VirtualAddress vip : facts.virtualIps()) {
       if (vip.address().family() == Family.IPV6) {
-        return noIpv6(snapshot, vip);
+        return noIpv6(facts, vip);
       }
       if (vip.preferredNode() != null) {
         return refused(
             "%s%s.preferredNode is set, but kube-vip has no priorities. Leave it out."
-                .formatted(subject, field(snapshot, vip)));
+                .formatted(subject, field(facts, vip)));
       }
     }
     return new Allow();
@@ -53,33 +53,32 @@ final class Objections {
    * kube-vip 1.2.1 cannot skip duplicate address detection (pkg/cluster/service.go). If that finds
    * another holder, it adds the address again without the check (pkg/arp/arp.go).
    */
-  private static Verdict noIpv6(EndpointFacts snapshot, VirtualAddress vip) {
+  private static Verdict noIpv6(EndpointFacts facts, VirtualAddress vip) {
     String cause =
-        snapshot.spec().routed()
+        facts.spec().routed()
             ? "Mainstay's BGP sessions carry only IPv4 routes"
             : "kube-vip 1.2.1 cannot move one without downtime: it waits for duplicate"
                 + " address detection, which fails while the old holder still answers";
     return refused(
         "%s%s.address %s is an IPv6 address, but %s. Use the provider HAProxyKeepalived for it, here or in a second resource."
-            .formatted(subject(snapshot), field(snapshot, vip), vip.address(), cause));
+            .formatted(subject(facts), field(facts, vip), vip.address(), cause));
   }
 
-  private static Verdict leased(EndpointFacts snapshot) {
-    String subject = subject(snapshot);
-    if (Networks.of(snapshot.plan(), snapshot.nodeConfigs().values()).values().stream()
+  private static Verdict leased(EndpointFacts facts) {
+    String subject = subject(facts);
+    if (Networks.of(facts.plan(), facts.nodeConfigs().values()).values().stream()
         .anyMatch(network -> network >= PortSlot.NETWORKS)) {
       return refused(
           "%sspec.virtualIPs has addresses on more than %d networks. Use a second resource."
               .formatted(subject, PortSlot.NETWORKS));
     }
-    for (VirtualAddress vip : snapshot.virtualIps()) {
-      Set<String> nodes = snapshot.former().of(vip.address());
-      if (!nodes.isEmpty() && !snapshot.served().contains(vip.address())) {
+    for (VirtualAddress vip : facts.virtualIps()) {
+      Set<String> nodes = facts.former().of(vip.address());
+      if (!nodes.isEmpty() && !facts.served().contains(vip.address())) {
         return new Reject(
             EndpointReason.ADDRESS_IN_USE,
             "%s%s.address %s is on node %s already, and kube-vip would remove it there before another node has"
-                    .formatted(
-                        subject, field(snapshot, vip), vip.address(), String.join(", ", nodes))
+                    .formatted(subject, field(facts, vip), vip.address(), String.join(", ", nodes))
                 + " it. Remove it manually when no client uses it, or choose the provider"
                 + " HAProxyKeepalived, which takes it over without downtime.");
       }
@@ -87,11 +86,11 @@ final class Objections {
     return new Allow();
   }
 
-  static String subject(EndpointFacts snapshot) {
-    return "ControlPlaneEndpoint " + snapshot.name() + ": ";
+  static String subject(EndpointFacts facts) {
+    return "ControlPlaneEndpoint " + facts.name() + ": ";
   }
 
-  static String field(EndpointFacts snapshot, VirtualAddress vip) {
+  static String field(EndpointFacts facts, VirtualAddress vip) {
     return "spec.virtualIPs[%d]".formatted(vip.index());
   }
 

@@ -33,7 +33,7 @@ public final class CertificateWatch {
 
   private final Function<List<X509Certificate>, List<CertificateDate>> files;
   private final LongSupplier nanos;
-  private final Map<String, Sight> byNode = new HashMap<>();
+  private final Map<String, Observation> byNode = new HashMap<>();
   private List<CertificateDate> inFiles = List.of();
   private @Nullable Long filesReadAt;
   private volatile int port;
@@ -41,7 +41,7 @@ public final class CertificateWatch {
   private boolean outdated;
   private long reads;
 
-  private record Sight(long at, boolean answered, @Nullable Seen shown) {}
+  private record Observation(long at, boolean answered, @Nullable Seen shown) {}
 
   /**
    * Reads nothing yet.
@@ -71,8 +71,8 @@ public final class CertificateWatch {
           .removeIf(
               e -> !apiServers.containsKey(e.getKey()) && !within(AT_REST, e.getValue().at()));
       byNode.forEach(
-          (node, sight) -> {
-            if (within(sight.answered() ? interval : WAITED_FOR, sight.at())) {
+          (node, observation) -> {
+            if (within(observation.answered() ? interval : WAITED_FOR, observation.at())) {
               due.remove(node);
             }
           });
@@ -96,11 +96,11 @@ public final class CertificateWatch {
     List<CertificateDate> dates = new ArrayList<>();
     List<String> silent = new ArrayList<>();
     for (String node : new TreeSet<>(nodes)) {
-      Sight sight = byNode.get(node);
-      if (sight != null && sight.shown() != null) {
-        dates.add(CertificateDate.of(Kind.API_SERVER, node, sight.shown().certificate()));
+      Observation observation = byNode.get(node);
+      if (observation != null && observation.shown() != null) {
+        dates.add(CertificateDate.of(Kind.API_SERVER, node, observation.shown().certificate()));
       }
-      if (sight != null && !sight.answered()) {
+      if (observation != null && !observation.answered()) {
         silent.add(node);
       }
     }
@@ -112,9 +112,9 @@ public final class CertificateWatch {
   synchronized Map<String, Seen> lastShown() {
     Map<String, Seen> shown = new HashMap<>();
     byNode.forEach(
-        (node, sight) -> {
-          if (sight.shown() != null) {
-            shown.put(node, sight.shown());
+        (node, observation) -> {
+          if (observation.shown() != null) {
+            shown.put(node, observation.shown());
           }
         });
     return shown;
@@ -141,12 +141,12 @@ public final class CertificateWatch {
     long now = nanos.getAsLong();
     for (String node : asked) {
       Seen answer = answers.get(node);
-      Sight before = byNode.get(node);
+      Observation before = byNode.get(node);
       byNode.put(
           node,
           answer == null
-              ? new Sight(now, false, before == null ? null : before.shown())
-              : new Sight(now, true, answer));
+              ? new Observation(now, false, before == null ? null : before.shown())
+              : new Observation(now, true, answer));
     }
     inFiles = files.apply(lastShown().values().stream().map(Seen::certificate).toList());
     filesReadAt = now;

@@ -55,8 +55,8 @@ public record EndpointView(
   public Map<String, String> kubeletServers() {
     Map<String, String> servers = new TreeMap<>();
     nodes.forEach(
-        (node, sight) -> {
-          NodeReport report = sight.report();
+        (node, observation) -> {
+          NodeReport report = observation.report();
           if (report != null && report.kubelet() != null) {
             servers.put(node, report.kubelet().server());
           }
@@ -88,8 +88,8 @@ public record EndpointView(
   public boolean hasYielded(NodeReport report, IpAddress address) {
     return report.demoted()
         && nodes.values().stream()
-            .filter(sight -> sight.failures() == 0)
-            .flatMap(sight -> Stream.ofNullable(sight.report()))
+            .filter(observation -> observation.failures() == 0)
+            .flatMap(observation -> Stream.ofNullable(observation.report()))
             .anyMatch(other -> !other.demoted() && other.held().contains(address));
   }
 

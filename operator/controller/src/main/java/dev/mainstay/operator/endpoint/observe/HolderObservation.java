@@ -46,7 +46,7 @@ public record HolderObservation(
     kernels.values().forEach(nodes -> nodes.forEach(Objects::requireNonNull));
   }
 
-  /** A sight that concerns only the holders. */
+  /** An observation that concerns only the holders. */
   public HolderObservation(
       Map<IpAddress, String> answers,
       Map<IpAddress, Set<String>> claims,
@@ -66,17 +66,17 @@ public record HolderObservation(
     Set<String> heard = new TreeSet<>();
     view.nodes()
         .forEach(
-            (node, sight) -> {
-              Instant seen = sight.seen();
-              if (sight.report() == null
+            (node, observation) -> {
+              Instant seen = observation.seen();
+              if (observation.report() == null
                   || seen == null
-                  || sight.failures() > 0
+                  || observation.failures() > 0
                   || Duration.between(seen, now).compareTo(FRESH) > 0) {
                 return;
               }
               heard.add(node);
-              for (NodeReport.Vrrp vrrp : sight.report().vrrp()) {
-                if (vrrp.routed() || view.hasYielded(sight.report(), vrrp.address())) {
+              for (NodeReport.Vrrp vrrp : observation.report().vrrp()) {
+                if (vrrp.routed() || view.hasYielded(observation.report(), vrrp.address())) {
                   continue;
                 }
                 if (vrrp.present()) {

@@ -23,7 +23,7 @@ final class NodePoller implements AutoCloseable {
   private final LoopGuard round;
   private Heartbeat agent = Heartbeat.NONE;
   private SteadyInterfaces interfaces = SteadyInterfaces.NONE;
-  private volatile NodeObservation sight;
+  private volatile NodeObservation observation;
   private volatile boolean closed;
 
   NodePoller(
@@ -41,13 +41,13 @@ final class NodePoller implements AutoCloseable {
     this.cluster = cluster;
     this.onChange = onChange;
     this.round = new LoopGuard("status of node " + node);
-    this.sight = new NodeObservation(node, null, null, 0);
+    this.observation = new NodeObservation(node, null, null, 0);
     // A virtual thread would need twice the CPU, because other threads wake it.
     Thread.ofPlatform().daemon().name("node-poller").start(this::poll);
   }
 
-  NodeObservation sight() {
-    return sight;
+  NodeObservation observation() {
+    return observation;
   }
 
   @Override
@@ -57,11 +57,11 @@ final class NodePoller implements AutoCloseable {
 
   private void poll() {
     while (!closed) {
-      NodeObservation before = sight;
-      if (!round.run(() -> sight = asked(before))) {
-        sight = before.failed();
+      NodeObservation before = observation;
+      if (!round.run(() -> observation = asked(before))) {
+        observation = before.failed();
       }
-      if (sight.differsFrom(before)) {
+      if (observation.differsFrom(before)) {
         round.run(onChange);
       }
       LockSupport.parkNanos(PollPhase.REPLICA.after(clock.instant()).toNanos());

@@ -57,16 +57,16 @@ public final class TokenWatch {
     Map<String, TokenAnswer> answers = new HashMap<>();
     // A server that is down has not been repaired yet, so its last answer keeps the warning up.
     if (before != null
-        && line.filter(shown -> shown.truth() == ConditionStatus.FALSE).isPresent()) {
+        && line.filter(shown -> shown.status() == ConditionStatus.FALSE).isPresent()) {
       answers.putAll(before.answers());
       answers.keySet().retainAll(servers.keySet());
     }
     servers.forEach(
         (node, address) -> source.apply(address).ifPresent(answer -> answers.put(node, answer)));
     ConditionResult found = TokenAnswer.compare(answers, servers.size());
-    last = new Round(nanos.getAsLong(), found.truth(), answers);
+    last = new Round(nanos.getAsLong(), found.status(), answers);
     // A fault takes two rounds, because a server that starts may refuse a token for a moment.
-    if ((found.truth() != ConditionStatus.TRUE && !doubted) || line.equals(Optional.of(found))) {
+    if ((found.status() != ConditionStatus.TRUE && !doubted) || line.equals(Optional.of(found))) {
       return false;
     }
     line = Optional.of(found);

@@ -144,8 +144,8 @@ final class WatchedEndpoint {
   /** Nodes that could hold the address now. */
   private Set<String> fit(IpAddress address) {
     return pollers.values().stream()
-        .map(NodePoller::sight)
-        .filter(sight -> sight.mayHold(address.family()))
+        .map(NodePoller::observation)
+        .filter(observation -> observation.mayHold(address.family()))
         .map(NodeObservation::node)
         .collect(Collectors.toSet());
   }
@@ -178,7 +178,7 @@ final class WatchedEndpoint {
     Map<IpAddress, PortCheck> ports = new HashMap<>();
     portProbers.forEach((key, p) -> p.check(self).ifPresent(c -> ports.put(key.address(), c)));
     Map<String, NodeObservation> nodes = new HashMap<>();
-    pollers.values().forEach(p -> nodes.put(p.sight().node(), p.sight()));
+    pollers.values().forEach(p -> nodes.put(p.observation().node(), p.observation()));
     synchronized (transitions) {
       transitions.removeAll(FalseMoves.ended(List.copyOf(transitions), nodes));
       return new EndpointView(

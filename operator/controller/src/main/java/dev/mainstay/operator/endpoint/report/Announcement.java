@@ -20,12 +20,12 @@ final class Announcement {
   private Announcement() {}
 
   /** The condition Available: one node is enough. */
-  static ConditionResult available(EndpointFacts snapshot) {
-    if (snapshot.reports().isEmpty()) {
+  static ConditionResult available(EndpointFacts facts) {
+    if (facts.reports().isEmpty()) {
       return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     List<IpAddress> silent =
-        snapshot.announcing().entrySet().stream()
+        facts.announcing().entrySet().stream()
             .filter(address -> address.getValue().isEmpty())
             .map(Map.Entry::getKey)
             .toList();
@@ -38,16 +38,16 @@ final class Announcement {
             ConditionStatus.FALSE,
             EndpointReason.NO_HOLDER,
             "No node announces virtual IP %s%s"
-                .formatted(IpAddress.join(", ", silent), because(reasons(snapshot))));
+                .formatted(IpAddress.join(", ", silent), because(reasons(facts))));
   }
 
   /** The condition HolderUnique. With BGP, every node that works should announce all addresses. */
-  static ConditionResult everywhere(EndpointFacts snapshot) {
-    Map<String, NodeReport> reports = snapshot.reports();
+  static ConditionResult everywhere(EndpointFacts facts) {
+    Map<String, NodeReport> reports = facts.reports();
     if (reports.isEmpty()) {
       return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
-    List<String> reasons = reasons(snapshot);
+    List<String> reasons = reasons(facts);
     List<String> serving =
         reports.entrySet().stream()
             .filter(
@@ -71,10 +71,10 @@ final class Announcement {
   }
 
   /** Why nodes do not announce an address; one reason for each of them. */
-  private static List<String> reasons(EndpointFacts snapshot) {
-    Set<IpAddress> addresses = Set.copyOf(snapshot.addresses());
+  private static List<String> reasons(EndpointFacts facts) {
+    Set<IpAddress> addresses = Set.copyOf(facts.addresses());
     List<String> reasons = new ArrayList<>();
-    new TreeMap<>(snapshot.reports())
+    new TreeMap<>(facts.reports())
         .forEach(
             (node, report) -> {
               Set<String> states = new TreeSet<>();

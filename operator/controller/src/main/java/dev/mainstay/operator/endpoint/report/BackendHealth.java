@@ -33,13 +33,13 @@ final class BackendHealth {
 
   private BackendHealth() {}
 
-  static boolean anyForbids(EndpointFacts snapshot) {
-    return !answering(FORBIDDEN, loadBalancers(snapshot.reports().values())).isEmpty();
+  static boolean anyForbids(EndpointFacts facts) {
+    return !answering(FORBIDDEN, loadBalancers(facts.reports().values())).isEmpty();
   }
 
   /** {@code forbidden}: for how long {@link #anyForbids} has been true. */
-  static ConditionResult of(EndpointFacts snapshot, EndpointPlan plan, Duration forbidden) {
-    Map<String, NodeReport> reports = snapshot.reports();
+  static ConditionResult of(EndpointFacts facts, EndpointPlan plan, Duration forbidden) {
+    Map<String, NodeReport> reports = facts.reports();
     if (reports.isEmpty()) {
       return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
@@ -57,12 +57,12 @@ final class BackendHealth {
                   + " %s")
               .formatted(String.join(", ", excluded), ExcludedNodes.ADVICE));
     }
-    int up = snapshot.backendsUp();
-    Layout layout = snapshot.cluster().layout();
+    int up = facts.backendsUp();
+    Layout layout = facts.cluster().layout();
     String path = plan.spec().healthCheck().path();
-    Map<String, String> refused = new TreeMap<>(snapshot.view().refusedCertificates());
+    Map<String, String> refused = new TreeMap<>(facts.view().refusedCertificates());
     if (!refused.isEmpty() && up > 0) {
-      Set<String> others = new HashSet<>(snapshot.backendsDown());
+      Set<String> others = new HashSet<>(facts.backendsDown());
       others.removeAll(refused.keySet());
       return new ConditionResult(
           ConditionStatus.FALSE,
@@ -71,10 +71,10 @@ final class BackendHealth {
                   .map(flaw -> ServedCertificate.message(flaw.getKey(), flaw.getValue()))
                   .collect(Collectors.joining(" "))
               + " %d of %d API servers are usable%s."
-                  .formatted(up, snapshot.backends(), away(plan, others)));
+                  .formatted(up, facts.backends(), away(plan, others)));
     }
-    if (up == snapshot.backends()) {
-      Set<String> holders = snapshot.holders().nodes();
+    if (up == facts.backends()) {
+      Set<String> holders = facts.holders().nodes();
       return reports.entrySet().stream()
           .filter(r -> holders.contains(r.getKey()) && r.getValue().backendsUp() < up)
           .findFirst()
@@ -82,31 +82,30 @@ final class BackendHealth {
           .orElseGet(() -> allAnswer(reports.values(), path, layout));
     }
     List<String> forbidding = answering(FORBIDDEN, loadBalancers(reports.values()));
-    if ((forbidden.compareTo(STARTING) >= 0 || isReportedAsForbidden(snapshot))
+    if ((forbidden.compareTo(STARTING) >= 0 || isReportedAsForbidden(facts))
         && !forbidding.isEmpty()
-        && forbidding.containsAll(snapshot.backendsDown())) {
+        && forbidding.containsAll(facts.backendsDown())) {
       return forbidden(forbidding, path);
     }
-    if (eachAnswersSomewhere(reports.values(), snapshot.backendsDown())) {
+    if (eachAnswersSomewhere(reports.values(), facts.backendsDown())) {
       return new ConditionResult(
           ConditionStatus.FALSE,
           EndpointReason.SOME_DO_NOT_ANSWER,
           ("No node reaches more than %d of %d API servers, although each of them passes the"
                   + " health check of some node. If this persists for a minute, check the"
                   + " firewalls and the network between the control-plane nodes: docs/ports.md.")
-              .formatted(up, snapshot.backends()));
+              .formatted(up, facts.backends()));
     }
     return new ConditionResult(
         ConditionStatus.FALSE,
-        snapshot.anyBackendUp() ? EndpointReason.SOME_DO_NOT_ANSWER : EndpointReason.NONE_ANSWERS,
+        facts.anyBackendUp() ? EndpointReason.SOME_DO_NOT_ANSWER : EndpointReason.NONE_ANSWERS,
         "%d of %d API servers answer the health check GET %s%s."
-            .formatted(
-                up, snapshot.backends(), path, away(plan, Set.copyOf(snapshot.backendsDown()))));
+            .formatted(up, facts.backends(), path, away(plan, Set.copyOf(facts.backendsDown()))));
   }
 
   /** A new leader of the operator has not seen when the refusals began. */
-  private static boolean isReportedAsForbidden(EndpointFacts snapshot) {
-    ControlPlaneEndpointStatus status = snapshot.status();
+  private static boolean isReportedAsForbidden(EndpointFacts facts) {
+    ControlPlaneEndpointStatus status = facts.status();
     return status != null
         && status.conditions() != null
         && status.conditions().stream()

@@ -13,7 +13,8 @@ final class BrokenNodes {
   static ConditionResult mention(ConditionResult line, PartialFailures broken) {
     return broken.isEmpty()
         ? line
-        : new ConditionResult(line.truth(), line.reason(), line.message() + " " + broken.message());
+        : new ConditionResult(
+            line.status(), line.reason(), line.message() + " " + broken.message());
   }
 
   /** The condition is False because of them. */

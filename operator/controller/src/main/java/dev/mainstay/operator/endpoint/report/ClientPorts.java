@@ -63,8 +63,8 @@ final class ClientPorts {
   }
 
   /** Whether a result is about to come. No event tells of that of another replica. */
-  static boolean pending(EndpointFacts snapshot) {
-    return snapshot.holders().ports().values().stream()
+  static boolean pending(EndpointFacts facts) {
+    return facts.holders().ports().values().stream()
         .flatMap(checks -> checks.values().stream())
         .anyMatch(check -> check.result() == Result.PENDING);
   }

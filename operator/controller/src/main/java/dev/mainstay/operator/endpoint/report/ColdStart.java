@@ -34,10 +34,10 @@ public final class ColdStart {
   private ColdStart() {}
 
   /** Includes nodes that do not report now, because those are the ones that will have to boot. */
-  static ConditionResult of(EndpointFacts snapshot) {
-    return snapshot.cluster().layout().rancher()
-        ? ofRancher(snapshot.nodes().values())
-        : of(snapshot, snapshot.view().kubeletServers());
+  static ConditionResult of(EndpointFacts facts) {
+    return facts.cluster().layout().rancher()
+        ? ofRancher(facts.nodes().values())
+        : of(facts, facts.view().kubeletServers());
   }
 
   static ConditionResult ofRancher(Collection<Node> servers) {
@@ -61,28 +61,25 @@ public final class ColdStart {
   /**
    * Whether no node could start. One kubelet that needs no virtual IP brings it up for the rest.
    */
-  static boolean isImpossible(EndpointFacts snapshot) {
-    return of(snapshot).truth() == ConditionStatus.FALSE
-        && snapshot.nodes().keySet().stream().allMatch(node -> waits(snapshot, node));
+  static boolean isImpossible(EndpointFacts facts) {
+    return of(facts).status() == ConditionStatus.FALSE
+        && facts.nodes().keySet().stream().allMatch(node -> waits(facts, node));
   }
 
-  private static boolean waits(EndpointFacts snapshot, String node) {
-    String server = snapshot.view().kubeletServers().getOrDefault(node, "");
-    return of(snapshot, Map.of(node, server)).truth() == ConditionStatus.FALSE;
+  private static boolean waits(EndpointFacts facts, String node) {
+    String server = facts.view().kubeletServers().getOrDefault(node, "");
+    return of(facts, Map.of(node, server)).status() == ConditionStatus.FALSE;
   }
 
-  private static ConditionResult of(EndpointFacts snapshot, Map<String, String> servers) {
-    List<IpAddress> virtualIps = new ArrayList<>(snapshot.addresses());
-    snapshot
-        .cluster()
-        .older()
-        .forEach(other -> virtualIps.addAll(SpecValues.addresses(other.spec())));
+  private static ConditionResult of(EndpointFacts facts, Map<String, String> servers) {
+    List<IpAddress> virtualIps = new ArrayList<>(facts.addresses());
+    facts.cluster().older().forEach(other -> virtualIps.addAll(SpecValues.addresses(other.spec())));
     return of(
         virtualIps,
-        snapshot.clientPort().listeningPort(new PortSlot(snapshot.allocation().slot())),
-        snapshot.nodes().values().stream().collect(Collectors.toMap(Node::name, Node::internalIps)),
+        facts.clientPort().listeningPort(new PortSlot(facts.allocation().slot())),
+        facts.nodes().values().stream().collect(Collectors.toMap(Node::name, Node::internalIps)),
         servers,
-        snapshot.findings().resolved());
+        facts.findings().resolved());
   }
 
   /**
@@ -165,13 +162,13 @@ public final class ColdStart {
    * Whether the condition is False. While it is unknown, as after a restart of the operator, the
    * answer in the nodes' configurations stays.
    */
-  public static boolean kubeletNeedsAddress(EndpointFacts snapshot) {
-    return switch (of(snapshot).truth()) {
+  public static boolean kubeletNeedsAddress(EndpointFacts facts) {
+    return switch (of(facts).status()) {
       case TRUE -> false;
       case FALSE -> true;
       case UNKNOWN ->
           NodeConfig.any(
-              snapshot.nodeConfigs().values(), c -> c.head().lifetimeSeconds() == Head.FOREVER);
+              facts.nodeConfigs().values(), c -> c.head().lifetimeSeconds() == Head.FOREVER);
     };
   }
 

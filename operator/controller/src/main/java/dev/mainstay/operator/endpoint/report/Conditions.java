@@ -83,7 +83,7 @@ final class Conditions {
 
   static void put(
       ConditionSet set,
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       Outcome outcome,
       Doubts doubts,
       List<Warning> warnings) {
@@ -92,104 +92,99 @@ final class Conditions {
     String lost = Warnings.suffix(warnings, EndpointReason.SOURCE_ADDRESS_LOST);
     String blocked = Warnings.suffix(warnings, EndpointReason.HANDSHAKES_BLOCKED);
     String unread = Warnings.suffix(warnings, EndpointReason.TRACK_FILES_UNREAD);
-    boolean routed = snapshot.spec().routed();
+    boolean routed = facts.spec().routed();
     ConditionResult answering =
-        routed ? Announcement.available(snapshot) : available(snapshot, plan, doubts);
+        routed ? Announcement.available(facts) : available(facts, plan, doubts);
     ConditionResult available =
-        answering.truth() == ConditionStatus.TRUE
+        answering.status() == ConditionStatus.TRUE
             ? ClientPorts.of(
                 answering.message(),
                 plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
-                snapshot.holders().ports(),
-                was(snapshot, AVAILABLE))
+                facts.holders().ports(),
+                was(facts, AVAILABLE))
             : answering.append(lost);
     var limits =
-        new ConnectionLimits(snapshot.reports(), snapshot.spec().loadBalancer().maxConnections());
+        new ConnectionLimits(facts.reports(), facts.spec().loadBalancer().maxConnections());
     available = limits.available(available);
-    PartialFailures broken = snapshot.partialFailures();
+    PartialFailures broken = facts.partialFailures();
     put(
         set,
         AVAILABLE,
-        available.truth() == ConditionStatus.TRUE
+        available.status() == ConditionStatus.TRUE
             ? available
             : BrokenNodes.mention(available, broken));
-    ConditionResult tolerant =
-        FaultTolerance.of(snapshot, was(snapshot, FAULT_TOLERANT)).append(lost);
+    ConditionResult tolerant = FaultTolerance.of(facts, was(facts, FAULT_TOLERANT)).append(lost);
     tolerant =
-        tolerant.truth() == ConditionStatus.TRUE
+        tolerant.status() == ConditionStatus.TRUE
             ? BrokenNodes.mention(tolerant, broken)
             : BrokenNodes.fail(tolerant, broken);
     put(set, FAULT_TOLERANT, limits.faultTolerant(tolerant.append(blocked)).append(unread));
     ConditionResult unique =
-        routed ? Announcement.everywhere(snapshot) : holderUnique(snapshot, plan, doubts);
+        routed ? Announcement.everywhere(facts) : holderUnique(facts, plan, doubts);
     put(set, HOLDER_UNIQUE, unique);
-    put(set, BACKENDS_HEALTHY, BackendHealth.of(snapshot, plan, doubts.forbidden()));
-    put(set, COMPONENTS_HEALTHY, snapshot.findings().components().line());
-    ConditionResult applied = configurationApplied(snapshot, outcome);
+    put(set, BACKENDS_HEALTHY, BackendHealth.of(facts, plan, doubts.forbidden()));
+    put(set, COMPONENTS_HEALTHY, facts.findings().components().line());
+    ConditionResult applied = configurationApplied(facts, outcome);
     put(set, CONFIGURATION_APPLIED, applied);
-    ConditionResult coldStart = ColdStart.of(snapshot);
+    ConditionResult coldStart = ColdStart.of(facts);
     put(set, COLD_START_SAFE, coldStart);
     // A new leader has seen no certificate yet. What the last leader saw stays until it has.
-    if (!snapshot.findings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
+    if (!facts.findings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
       put(
           set,
           CERTIFICATE_COVERS_ENDPOINT,
           CertificateCoverage.of(
-              snapshot.addresses(),
-              snapshot.nodes().keySet(),
-              snapshot.findings().certificates(),
-              snapshot.cluster().layout()));
+              facts.addresses(),
+              facts.nodes().keySet(),
+              facts.findings().certificates(),
+              facts.cluster().layout()));
     }
-    Optional<ConditionResult> tokens = snapshot.findings().tokens();
+    Optional<ConditionResult> tokens = facts.findings().tokens();
     if (tokens.isPresent() || !set.knows(TOKENS_ACCEPTED)) {
       put(set, TOKENS_ACCEPTED, tokens.orElse(TokenAnswer.NOT_COMPARED));
     }
-    CertificateDates dates = snapshot.findings().dates();
+    CertificateDates dates = facts.findings().dates();
     if (!dates.pending() || !set.knows(CERTIFICATES_VALID)) {
       put(
           set,
           CERTIFICATES_VALID,
-          new CertificateReport(dates, snapshot.cluster().layout(), snapshot.now()).line());
+          new CertificateReport(dates, facts.cluster().layout(), facts.now()).line());
     }
     put(
         set,
         CLUSTER_USES_ENDPOINT,
         ClusterUse.of(
-            snapshot.addresses(),
+            facts.addresses(),
             plan.port(),
-            snapshot.cluster().apiPort(),
-            snapshot.cluster().servers(),
-            snapshot.findings().resolved()));
+            facts.cluster().apiPort(),
+            facts.cluster().servers(),
+            facts.findings().resolved()));
     put(set, SERVICE_USES_ENDPOINT, outcome.service().line());
-    put(set, PAUSED, paused(snapshot));
+    put(set, PAUSED, paused(facts));
     Progress.put(
-        set,
-        snapshot,
-        outcome.pending(),
-        new Progress.Others(available, unique, applied, coldStart));
+        set, facts, outcome.pending(), new Progress.Others(available, unique, applied, coldStart));
   }
 
   private static void put(ConditionSet set, ConditionType type, ConditionResult line) {
-    set.put(type, line.truth(), line.reason(), line.message());
+    set.put(type, line.status(), line.reason(), line.message());
   }
 
-  private static ConditionResult available(
-      EndpointFacts snapshot, EndpointPlan plan, Doubts doubts) {
-    Map<IpAddress, AddressView> answers = snapshot.holders().answers();
+  private static ConditionResult available(EndpointFacts facts, EndpointPlan plan, Doubts doubts) {
+    Map<IpAddress, AddressView> answers = facts.holders().answers();
     // A replica on a node without IPv6 relies on what the others see of these addresses.
     List<HolderViews> unprobed =
-        snapshot.holders().views().stream()
+        facts.holders().views().stream()
             .filter(v -> v.address().family() == Family.IPV6 && !answers.containsKey(v.address()))
             .toList();
     if (plan.instances().isEmpty()
         || (answers.isEmpty() && unprobed.stream().allMatch(v -> v.network().isEmpty()))) {
       return ConditionResult.unknown("No virtual IP has been probed yet.");
     }
-    boolean was = was(snapshot, AVAILABLE);
+    boolean was = was(facts, AVAILABLE);
     List<IpAddress> silent =
         answers.entrySet().stream()
             .filter(a -> !a.getValue().answering())
-            .filter(a -> !was || lasts(plan, silence(a.getValue(), snapshot.now(), doubts)))
+            .filter(a -> !was || lasts(plan, silence(a.getValue(), facts.now(), doubts)))
             .map(a -> a.getKey())
             .collect(Collectors.toCollection(ArrayList::new));
     if (!was || lasts(plan, doubts.holder())) {
@@ -201,7 +196,7 @@ final class Conditions {
           EndpointReason.NO_ANSWER,
           "Virtual IP %s does not answer.".formatted(IpAddress.join(", ", silent)));
     }
-    Map<IpAddress, Set<String>> oneSided = snapshot.holders().oneSided();
+    Map<IpAddress, Set<String>> oneSided = facts.holders().oneSided();
     return oneSided.isEmpty() || (was && !lasts(plan, doubts.oneSided()))
         ? new ConditionResult(
             ConditionStatus.TRUE, EndpointReason.ANSWERING, "Every virtual IP answers.")
@@ -237,41 +232,38 @@ final class Conditions {
   }
 
   /** Whether this condition was true in the status as it was read. */
-  private static boolean was(EndpointFacts snapshot, ConditionType type) {
-    return Optional.ofNullable(snapshot.status()).map(s -> s.conditions()).stream()
+  private static boolean was(EndpointFacts facts, ConditionType type) {
+    return Optional.ofNullable(facts.status()).map(s -> s.conditions()).stream()
         .flatMap(List::stream)
         .anyMatch(c -> c.type().equals(type.text()) && c.status().equals("True"));
   }
 
   private static ConditionResult holderUnique(
-      EndpointFacts snapshot, EndpointPlan plan, Doubts doubts) {
-    if (plan.instances().isEmpty() || snapshot.reports().isEmpty()) {
+      EndpointFacts facts, EndpointPlan plan, Doubts doubts) {
+    if (plan.instances().isEmpty() || facts.reports().isEmpty()) {
       return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
     Optional<ConditionResult> doubt =
-        snapshot
+        facts
             .holders()
             .doubt()
-            .filter(d -> !was(snapshot, HOLDER_UNIQUE) || lasts(plan, doubts.holder()));
-    return SecondMachines.found(snapshot)
-        .or(() -> doubt)
-        .orElseGet(() -> SecondMachines.none(snapshot));
+            .filter(d -> !was(facts, HOLDER_UNIQUE) || lasts(plan, doubts.holder()));
+    return SecondMachines.found(facts).or(() -> doubt).orElseGet(() -> SecondMachines.none(facts));
   }
 
   /**
    * While a step is pending, its description is the message. Otherwise the configuration hashes
    * that the nodes report decide.
    */
-  private static ConditionResult configurationApplied(EndpointFacts snapshot, Outcome outcome) {
+  private static ConditionResult configurationApplied(EndpointFacts facts, Outcome outcome) {
     return outcome.step() instanceof RolloutStep.Done
-        ? AppliedConfiguration.of(
-            outcome.rendering(), snapshot.nodes().keySet(), snapshot.reports())
+        ? AppliedConfiguration.of(outcome.rendering(), facts.nodes().keySet(), facts.reports())
         : new ConditionResult(
             ConditionStatus.FALSE, EndpointReason.OUTDATED, outcome.step().description());
   }
 
-  private static ConditionResult paused(EndpointFacts snapshot) {
-    return snapshot.spec().paused()
+  private static ConditionResult paused(EndpointFacts facts) {
+    return facts.spec().paused()
         ? new ConditionResult(
             ConditionStatus.TRUE,
             EndpointReason.PAUSED_BY_USER,

@@ -14,14 +14,14 @@ record ConnectionLimits(Map<String, NodeReport> reports, int maxConnections) {
   /** While one HAProxy is replaced or has failed, the other one has to carry all. */
   ConditionResult faultTolerant(ConditionResult line) {
     return message(false)
-        .map(text -> line.truth() == ConditionStatus.TRUE ? limit(text) : line.append(" " + text))
+        .map(text -> line.status() == ConditionStatus.TRUE ? limit(text) : line.append(" " + text))
         .orElse(line);
   }
 
   /** The probe of the clients' port would blame a firewall. */
   ConditionResult available(ConditionResult line) {
     boolean answers =
-        line.truth() == ConditionStatus.TRUE
+        line.status() == ConditionStatus.TRUE
             || line.reason() == EndpointReason.CLIENT_PORT_UNREACHABLE;
     return message(true).filter(_ -> answers).map(ConnectionLimits::limit).orElse(line);
   }

@@ -208,7 +208,7 @@ public final class EndpointMetrics {
   /** Reports of nodes that answered the last poll. An older report may be wrong by now. */
   private static List<NodeReport> reports(EndpointView view) {
     return view.nodes().values().stream()
-        .filter(sight -> sight.failures() == 0)
+        .filter(observation -> observation.failures() == 0)
         .map(NodeObservation::report)
         .filter(Objects::nonNull)
         .toList();

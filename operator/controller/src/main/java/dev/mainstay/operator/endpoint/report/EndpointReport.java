@@ -135,13 +135,13 @@ public record EndpointReport(
         holder,
         Optional.ofNullable(holder)
             .map(nodes::get)
-            .flatMap(sight -> sight.fresh(now))
+            .flatMap(observation -> observation.fresh(now))
             .flatMap(report -> heldSince(report, address))
             .orElse(null),
         seen.downSince(),
         seen.lastAttempt(),
         nodes.values().stream()
-            .flatMap(sight -> Stream.ofNullable(sight.report()))
+            .flatMap(observation -> Stream.ofNullable(observation.report()))
             .anyMatch(report -> report.vrrp(address).filter(Vrrp::routed).isPresent()),
         onNodes);
   }

@@ -121,8 +121,8 @@ public final class EndpointTraffic implements NodeTraffic {
 
   static Stream<IpAddress> announcedElsewhere(EndpointView view, Drain drain, Instant now) {
     return view.nodes().values().stream()
-        .filter(sight -> !drain.permits(sight.node()))
-        .flatMap(sight -> sight.fresh(now).stream())
+        .filter(observation -> !drain.permits(observation.node()))
+        .flatMap(observation -> observation.fresh(now).stream())
         .flatMap(report -> report.vrrp().stream())
         .filter(vrrp -> vrrp.routed() && vrrp.master())
         .map(NodeReport.Vrrp::address);

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 final class EndpointWarnings {
   private EndpointWarnings() {}
 
-  static List<Warning> of(EndpointFacts snapshot, EndpointPlan plan) {
+  static List<Warning> of(EndpointFacts facts, EndpointPlan plan) {
     return Warnings.listed(
         Stream.concat(
             Stream.of(
-                    LostAddresses.check(snapshot, plan),
-                    BlockedHandshakes.check(snapshot.healthyReports().values(), plan.port()),
-                    UnreadTrackFiles.check(snapshot.reports()))
+                    LostAddresses.check(facts, plan),
+                    BlockedHandshakes.check(facts.healthyReports().values(), plan.port()),
+                    UnreadTrackFiles.check(facts.reports()))
                 .flatMap(Optional::stream),
-            IgnoredSettings.of(snapshot.spec(), snapshot.nodes().keySet()).stream()));
+            IgnoredSettings.of(facts.spec(), facts.nodes().keySet()).stream()));
   }
 }

@@ -70,7 +70,7 @@ public final class FaultTolerance implements AddressSurvival {
       String endpoint, EndpointView view, String node, Set<String> leaving, Instant now) {
     List<NodeReport> independent =
         spares(view, node, leaving, view.partialFailures(now))
-            .flatMap(sight -> sight.fresh(now).stream())
+            .flatMap(observation -> observation.fresh(now).stream())
             .filter(report -> report.backendsUp() > 0 && report.backendsDown().contains(node))
             .toList();
     return ifLost(endpoint, view, node, leaving, now).survives() == ConditionStatus.TRUE
@@ -95,7 +95,7 @@ public final class FaultTolerance implements AddressSurvival {
     }
     PartialFailures broken = view.partialFailures(now);
     List<Optional<NodeReport>> others =
-        spares(view, node, leaving, broken).map(sight -> sight.fresh(now)).toList();
+        spares(view, node, leaving, broken).map(observation -> observation.fresh(now)).toList();
     List<NodeReport> reports = others.stream().flatMap(Optional::stream).toList();
     // Its API server and etcd member may pass their checks, but they are not reliable.
     if (!broken.isEmpty() && !broken.contains(node) && reports.size() <= view.nodes().size() / 2) {
@@ -107,7 +107,9 @@ public final class FaultTolerance implements AddressSurvival {
     Set<IpAddress> addresses =
         served(
             view.addresses().keySet(),
-            view.nodes().values().stream().flatMap(sight -> sight.fresh(now).stream()).toList(),
+            view.nodes().values().stream()
+                .flatMap(observation -> observation.fresh(now).stream())
+                .toList(),
             view.nodes().size());
     if (!view.nodes().isEmpty() && survive(addresses, reports)) {
       return Outlook.SURVIVES;
@@ -128,8 +130,10 @@ public final class FaultTolerance implements AddressSurvival {
   private static Stream<NodeObservation> spares(
       EndpointView view, String node, Set<String> leaving, PartialFailures broken) {
     return view.nodes().values().stream()
-        .filter(sight -> !sight.node().equals(node) && !leaving.contains(sight.node()))
-        .filter(sight -> !broken.contains(sight.node()));
+        .filter(
+            observation ->
+                !observation.node().equals(node) && !leaving.contains(observation.node()))
+        .filter(observation -> !broken.contains(observation.node()));
   }
 
   /**
@@ -138,13 +142,13 @@ public final class FaultTolerance implements AddressSurvival {
    * @param was whether it is True so far. Then the report of a silent node counts for some more
    *     seconds, because its agent may only restart. It never makes the condition True
    */
-  static ConditionResult of(EndpointFacts snapshot, boolean was) {
-    Map<String, NodeReport> answering = new TreeMap<>(snapshot.healthyReports());
-    answering.keySet().removeAll(silent(snapshot));
-    ConditionResult now = of(snapshot, answering);
-    if (now.truth() == ConditionStatus.TRUE
+  static ConditionResult of(EndpointFacts facts, boolean was) {
+    Map<String, NodeReport> answering = new TreeMap<>(facts.healthyReports());
+    answering.keySet().removeAll(silent(facts));
+    ConditionResult now = of(facts, answering);
+    if (now.status() == ConditionStatus.TRUE
         || !was
-        || of(snapshot, snapshot.healthyReports()).truth() != ConditionStatus.TRUE) {
+        || of(facts, facts.healthyReports()).status() != ConditionStatus.TRUE) {
       return now;
     }
     return new ConditionResult(
@@ -152,38 +156,39 @@ public final class FaultTolerance implements AddressSurvival {
         EndpointReason.ANOTHER_NODE_MAY_FAIL,
         ("No report from %s just now. The agent may just be restarting, so this turns"
                 + " False after seven seconds.")
-            .formatted(String.join(", ", silent(snapshot))));
+            .formatted(String.join(", ", silent(facts))));
   }
 
   /** Selected nodes that did not answer the last poll, or have no recent report. */
-  static Set<String> silent(EndpointFacts snapshot) {
-    Set<String> silent = new TreeSet<>(snapshot.nodes().keySet());
-    snapshot.view().nodes().values().stream()
-        .filter(sight -> sight.failures() == 0 && sight.fresh(snapshot.now()).isPresent())
-        .forEach(sight -> silent.remove(sight.node()));
+  static Set<String> silent(EndpointFacts facts) {
+    Set<String> silent = new TreeSet<>(facts.nodes().keySet());
+    facts.view().nodes().values().stream()
+        .filter(
+            observation ->
+                observation.failures() == 0 && observation.fresh(facts.now()).isPresent())
+        .forEach(observation -> silent.remove(observation.node()));
     return silent;
   }
 
-  private static ConditionResult of(EndpointFacts snapshot, Map<String, NodeReport> reports) {
-    Set<IpAddress> addresses =
-        served(snapshot.addresses(), reports.values(), snapshot.nodes().size());
+  private static ConditionResult of(EndpointFacts facts, Map<String, NodeReport> reports) {
+    Set<IpAddress> addresses = served(facts.addresses(), reports.values(), facts.nodes().size());
     if (reports.isEmpty()) {
       return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }
-    if (snapshot.nodes().size() == 1) {
+    if (facts.nodes().size() == 1) {
       return new ConditionResult(
           ConditionStatus.FALSE,
           EndpointReason.ONLY_ONE_NODE,
           "There is one control-plane node; three survive the loss of one. "
-              + MissingLabel.orElse(snapshot, "Add two nodes."));
+              + MissingLabel.orElse(facts, "Add two nodes."));
     }
-    if (snapshot.nodes().size() == 2) {
+    if (facts.nodes().size() == 2) {
       return new ConditionResult(
           ConditionStatus.FALSE,
           EndpointReason.EVEN_NODE_COUNT,
           "There are two control-plane nodes: the address survives the loss of one, but stacked etcd"
               + " loses its quorum with either. "
-              + MissingLabel.orElse(snapshot, "Add a third node."));
+              + MissingLabel.orElse(facts, "Add a third node."));
     }
     if (reports.values().stream().noneMatch(FaultTolerance::mayHoldAny)) {
       return new ConditionResult(
@@ -198,7 +203,7 @@ public final class FaultTolerance implements AddressSurvival {
             .count();
     String counts =
         "%d of %d nodes can hold the address and %d of %d API servers answer"
-            .formatted(able, snapshot.nodes().size(), up, snapshot.backends());
+            .formatted(able, facts.nodes().size(), up, facts.backends());
     Optional<String> needed =
         reports.keySet().stream()
             .sorted()
@@ -216,7 +221,7 @@ public final class FaultTolerance implements AddressSurvival {
                       ? ": no node that could take over reaches two API servers"
                       : ""));
     }
-    if (!keepsQuorum(reports.size(), snapshot.nodes().size())) {
+    if (!keepsQuorum(reports.size(), facts.nodes().size())) {
       return new ConditionResult(
           ConditionStatus.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
@@ -225,20 +230,20 @@ public final class FaultTolerance implements AddressSurvival {
                   .formatted(
                       counts,
                       reports.size(),
-                      snapshot.nodes().size(),
-                      snapshot.partialFailures().isEmpty() ? "report" : "are healthy")
+                      facts.nodes().size(),
+                      facts.partialFailures().isEmpty() ? "report" : "are healthy")
               + " stacked etcd would lose its quorum.");
     }
     String even =
-        snapshot.nodes().size() % 2 == 0
+        facts.nodes().size() % 2 == 0
             ? " "
                 + MissingLabel.orElse(
-                    snapshot,
+                    facts,
                     "%d nodes tolerate no more etcd failures than %d; an odd number is better."
-                        .formatted(snapshot.nodes().size(), snapshot.nodes().size() - 1))
+                        .formatted(facts.nodes().size(), facts.nodes().size() - 1))
             : "";
     String etcd =
-        up < snapshot.backends()
+        up < facts.backends()
             ? " Whether etcd survives the loss of a node is not checked here: see EtcdTopology."
             : "";
     return new ConditionResult(

@@ -16,8 +16,8 @@ final class LostAddresses {
 
   private LostAddresses() {}
 
-  static Optional<Warning> check(EndpointFacts snapshot, EndpointPlan plan) {
-    Connectivity links = Connectivity.of(snapshot, plan);
+  static Optional<Warning> check(EndpointFacts facts, EndpointPlan plan) {
+    Connectivity links = Connectivity.of(facts, plan);
     List<String> lost =
         plan.instances().stream()
             .filter(instance -> instance.address().family() == Family.IPV6)

@@ -13,22 +13,22 @@ final class MissingLabel {
    * Asks for the label if a node that is not selected runs an API server. Otherwise it returns
    * {@code advice}, which asks for more nodes.
    */
-  static String orElse(EndpointFacts snapshot, String advice) {
+  static String orElse(EndpointFacts facts, String advice) {
     List<Node> others =
-        snapshot.cluster().nodes().stream()
-            .filter(node -> !snapshot.nodes().containsKey(node.name()))
+        facts.cluster().nodes().stream()
+            .filter(node -> !facts.nodes().containsKey(node.name()))
             .toList();
     String servers =
         others.stream()
             .filter(
                 node ->
-                    node.internalIps().stream().anyMatch(snapshot.cluster().apiServers()::contains))
+                    node.internalIps().stream().anyMatch(facts.cluster().apiServers()::contains))
             .map(Node::name)
             .sorted()
             .collect(Collectors.joining(", "));
     String label =
         "the label %s. Put it back: docs/replace-node.md#when-a-node-registers-again."
-            .formatted(Node.selectorText(snapshot.spec().nodeLabels()));
+            .formatted(Node.selectorText(facts.spec().nodeLabels()));
     if (!servers.isEmpty()) {
       return "An API server also runs on %s, whose Node lacks %s".formatted(servers, label);
     }

@@ -45,16 +45,16 @@ final class MoveCause {
 
   static Cause of(
       Transition move,
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       Outcome outcome,
       PlannedMoves planned,
       Provider.OfNode providers) {
-    String config = snapshot.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
-    String program = providers.of(snapshot.spec(), config).cause();
+    String config = facts.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
+    String program = providers.of(facts.spec(), config).cause();
     return switchover(outcome.switchover(), move)
         .or(() -> rollOut(move, planned))
         .or(() -> change(move, planned))
-        .orElseGet(() -> observed(move, outcome.plan(), snapshot.view(), snapshot.now(), program));
+        .orElseGet(() -> observed(move, outcome.plan(), facts.view(), facts.now(), program));
   }
 
   private static Optional<Cause> rollOut(Transition move, PlannedMoves planned) {
@@ -122,9 +122,9 @@ final class MoveCause {
     if (from != null && broken.contains(from)) {
       return new Cause(Kind.Failover, PartialFailures.CAUSE);
     }
-    NodeObservation sight = from == null ? null : view.nodes().get(from);
+    NodeObservation observation = from == null ? null : view.nodes().get(from);
     Optional<NodeReport> report =
-        Optional.ofNullable(sight).filter(s -> s.failures() == 0).flatMap(s -> s.fresh(now));
+        Optional.ofNullable(observation).filter(s -> s.failures() == 0).flatMap(s -> s.fresh(now));
     if (report.isEmpty()) {
       return new Cause(Kind.Failover, "NodeSilent");
     }

@@ -31,12 +31,12 @@ final class Progress {
       ConditionResult applied,
       ConditionResult coldStart) {}
 
-  static void put(ConditionSet set, EndpointFacts snapshot, RolloutStep step, Others others) {
+  static void put(ConditionSet set, EndpointFacts facts, RolloutStep step, Others others) {
     ConditionResult ready =
         switch (step) {
-          case RolloutStep.Done d -> atRest(snapshot, others);
+          case RolloutStep.Done d -> atRest(facts, others);
           case RolloutStep.Wait w when w.reason() == EndpointReason.ADDRESS_MANAGED_BY_KUBE_VIP ->
-              besideKubeVip(snapshot, w, others.coldStart());
+              besideKubeVip(facts, w, others.coldStart());
           case RolloutStep.Wait w ->
               new ConditionResult(ConditionStatus.FALSE, w.reason(), w.message());
           case RolloutStep.Stop s ->
@@ -47,7 +47,7 @@ final class Progress {
         };
     var busy = new ConditionResult(ConditionStatus.TRUE, ready.reason(), ready.message());
     boolean stalled = step instanceof RolloutStep.Stop;
-    PartialFailures broken = snapshot.partialFailures();
+    PartialFailures broken = facts.partialFailures();
     set.put(
         ConditionType.READY,
         stalled ? BrokenNodes.mention(ready, broken) : BrokenNodes.fail(ready, broken));
@@ -61,20 +61,20 @@ final class Progress {
    * If two nodes hold the address, some clients may reach the wrong one, so the endpoint is not
    * Ready. It stays Ready without one of its nodes, because clients are served.
    */
-  private static ConditionResult atRest(EndpointFacts snapshot, Others others) {
+  private static ConditionResult atRest(EndpointFacts facts, Others others) {
     ConditionResult available = others.available();
     ConditionResult worst =
-        available.truth() == ConditionStatus.TRUE
-                && others.unique().truth() == ConditionStatus.FALSE
+        available.status() == ConditionStatus.TRUE
+                && others.unique().status() == ConditionStatus.FALSE
             ? others.unique()
             : available;
-    if (worst.truth() != ConditionStatus.TRUE) {
+    if (worst.status() != ConditionStatus.TRUE) {
       return new ConditionResult(ConditionStatus.FALSE, worst.reason(), worst.message());
     }
-    if (ColdStart.isImpossible(snapshot)) {
+    if (ColdStart.isImpossible(facts)) {
       return others.coldStart();
     }
-    Set<String> silent = FaultTolerance.silent(snapshot);
+    Set<String> silent = FaultTolerance.silent(facts);
     String message =
         silent.isEmpty()
             ? "Rolled out and answering."
@@ -83,7 +83,7 @@ final class Progress {
     return new ConditionResult(
         ConditionStatus.TRUE,
         EndpointReason.ROLLED_OUT,
-        others.applied().truth() == ConditionStatus.FALSE
+        others.applied().status() == ConditionStatus.FALSE
             ? "Answering. " + others.applied().message()
             : message);
   }
@@ -93,14 +93,14 @@ final class Progress {
    * to stop kube-vip while a kubelet may need its address.
    */
   private static ConditionResult besideKubeVip(
-      EndpointFacts snapshot, RolloutStep.Wait wait, ConditionResult coldStart) {
+      EndpointFacts facts, RolloutStep.Wait wait, ConditionResult coldStart) {
     return new ConditionResult(
         ConditionStatus.FALSE,
         wait.reason(),
-        coldStart.truth() == ConditionStatus.TRUE
+        coldStart.status() == ConditionStatus.TRUE
             ? wait.message()
             : ("ControlPlaneEndpoint %s: kube-vip has the virtual IP. Leave it running until"
                     + " ColdStartSafe is True, or the cluster may not start again. %s")
-                .formatted(snapshot.name(), coldStart.message()));
+                .formatted(facts.name(), coldStart.message()));
   }
 }

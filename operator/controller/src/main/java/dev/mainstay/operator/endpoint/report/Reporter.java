@@ -91,63 +91,60 @@ public final class Reporter {
    * result, or the time in the status has to be renewed.
    */
   public UpdateControl<ControlPlaneEndpoint> report(
-      EndpointFacts snapshot, ReportMemory memory, Outcome outcome) {
-    List<Transition> moves =
-        snapshot.spec().routed() ? memory.withdrawals.next(snapshot) : snapshot.moves();
-    UpdateControl<ControlPlaneEndpoint> update = update(snapshot, memory, outcome, moves);
-    ControlPlaneEndpointStatus status =
-        update.getResource().orElse(snapshot.endpoint()).getStatus();
+      EndpointFacts facts, ReportMemory memory, Outcome outcome) {
+    List<Transition> moves = facts.spec().routed() ? memory.withdrawals.next(facts) : facts.moves();
+    UpdateControl<ControlPlaneEndpoint> update = update(facts, memory, outcome, moves);
+    ControlPlaneEndpointStatus status = update.getResource().orElse(facts.endpoint()).getStatus();
     Duration pause =
-        ClientPorts.pending(snapshot) ? WHILE_PROBING : Heartbeat.pause(status, snapshot.now());
+        ClientPorts.pending(facts) ? WHILE_PROBING : Heartbeat.pause(status, facts.now());
     return update.rescheduleAfter(
-        FailoverHistory.settling(moves, snapshot.now())
+        FailoverHistory.settling(moves, facts.now())
             .filter(left -> left.compareTo(pause) < 0)
             .orElse(pause));
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(
-      EndpointFacts snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
-    ControlPlaneEndpointStatus before = snapshot.status();
+      EndpointFacts facts, ReportMemory memory, Outcome outcome, List<Transition> moves) {
+    ControlPlaneEndpointStatus before = facts.status();
     boolean doubt =
-        snapshot.holders().doubt().isPresent()
+        facts.holders().doubt().isPresent()
             && !MoveCause.excuses(
-                outcome.switchover(), snapshot.holders().inSeveralKernels(), snapshot.now());
+                outcome.switchover(), facts.holders().inSeveralKernels(), facts.now());
     ControlPlaneEndpointStatus after =
         StatusFactory.status(
-            snapshot,
+            facts,
             outcome,
             new Doubts(
                 memory.holderInDoubt.time(doubt),
-                memory.unanswered.time(snapshot.holders().anySilent()),
-                memory.oneSided.time(!snapshot.holders().oneSided().isEmpty()),
-                memory.forbidden.time(BackendHealth.anyForbids(snapshot))),
-            failovers(snapshot, memory, outcome, moves));
-    warnOfCertificates(snapshot, memory, after);
-    warnOfOpenedPort(snapshot, memory);
+                memory.unanswered.time(facts.holders().anySilent()),
+                memory.oneSided.time(!facts.holders().oneSided().isEmpty()),
+                memory.forbidden.time(BackendHealth.anyForbids(facts))),
+            failovers(facts, memory, outcome, moves));
+    warnOfCertificates(facts, memory, after);
+    warnOfOpenedPort(facts, memory);
     if (before != null
         && after.equals(before.with(before.conditions(), null))
-        && !Heartbeat.due(before, snapshot.now())) {
+        && !Heartbeat.due(before, facts.now())) {
       return UpdateControl.noUpdate();
     }
     // A status from a cache may be older than the last one that was written.
     ControlPlaneEndpointStatus reported = memory.reported == null ? before : memory.reported;
     memory.reported = after;
     for (EventTexts.Item item : EventTexts.of(reported, after)) {
-      events.record(item.good(), snapshot.endpoint(), item.reason(), item.text());
+      events.record(item.good(), facts.endpoint(), item.reason(), item.text());
     }
     return UpdateControl.patchStatus(
-        carrier(
-            snapshot.endpoint(), after.with(after.conditions(), Heartbeat.stamp(snapshot.now()))));
+        carrier(facts.endpoint(), after.with(after.conditions(), Heartbeat.stamp(facts.now()))));
   }
 
-  private void warnOfOpenedPort(EndpointFacts snapshot, ReportMemory memory) {
+  private void warnOfOpenedPort(EndpointFacts facts, ReportMemory memory) {
     boolean opens =
-        !snapshot.spec().loadBalancer().closesRedirectPort()
+        !facts.spec().loadBalancer().closesRedirectPort()
             && NodeConfig.any(
-                snapshot.nodeConfigs().values(), c -> !c.head().ports().closed().isEmpty());
+                facts.nodeConfigs().values(), c -> !c.head().ports().closed().isEmpty());
     if (opens && !memory.openedPort) {
       events.warning(
-          snapshot.endpoint(),
+          facts.endpoint(),
           EndpointReason.PROTECTION_TURNED_OFF,
           "spec.loadBalancer.closeRedirectPort is false, so HAProxy's own port is a second way to"
               + " the API on every node. Close it in your firewall: docs/ports.md.");
@@ -157,18 +154,18 @@ public final class Reporter {
 
   /** Warns at once of a new reason, and then daily, because the API server deletes old Events. */
   private void warnOfCertificates(
-      EndpointFacts snapshot, ReportMemory memory, ControlPlaneEndpointStatus status) {
+      EndpointFacts facts, ReportMemory memory, ControlPlaneEndpointStatus status) {
     Condition due =
         conditions(status).stream().filter(EventTexts::warnsDaily).findFirst().orElse(null);
     SentEvent last = memory.certificateWarning;
-    if (due == null || snapshot.findings().dates().pending()) {
+    if (due == null || facts.findings().dates().pending()) {
       memory.certificateWarning = null;
     } else if (last == null
         || !last.reason().equals(due.reason())
-        || Duration.between(last.at(), snapshot.now()).abs().compareTo(WARN_AGAIN) >= 0) {
-      memory.certificateWarning = new SentEvent(due.reason(), snapshot.now());
+        || Duration.between(last.at(), facts.now()).abs().compareTo(WARN_AGAIN) >= 0) {
+      memory.certificateWarning = new SentEvent(due.reason(), facts.now());
       EventTexts.Item item = EventTexts.item(due);
-      events.warning(snapshot.endpoint(), item.reason(), item.text());
+      events.warning(facts.endpoint(), item.reason(), item.text());
     }
   }
 
@@ -212,22 +209,22 @@ public final class Reporter {
    * the daemons start.
    */
   private @Nullable FailoverStatus failovers(
-      EndpointFacts snapshot, ReportMemory memory, Outcome outcome, List<Transition> moves) {
-    ControlPlaneEndpointStatus before = snapshot.status();
+      EndpointFacts facts, ReportMemory memory, Outcome outcome, List<Transition> moves) {
+    ControlPlaneEndpointStatus before = facts.status();
     FailoverStatus known = before == null ? null : before.failover();
     if (known == null) {
       return outcome.step() instanceof RolloutStep.Done
           ? new FailoverStatus(
-              0L, null, null, snapshot.now().truncatedTo(ChronoUnit.MILLIS).toString())
+              0L, null, null, facts.now().truncatedTo(ChronoUnit.MILLIS).toString())
           : null;
     }
     FailoverStatus merged =
         FailoverHistory.merge(
             known,
             moves,
-            snapshot.now(),
-            move -> MoveCause.of(move, snapshot, outcome, memory.plannedMoves, providers));
-    return WokenClients.add(known, merged, snapshot.view().nodes(), snapshot.now());
+            facts.now(),
+            move -> MoveCause.of(move, facts, outcome, memory.plannedMoves, providers));
+    return WokenClients.add(known, merged, facts.view().nodes(), facts.now());
   }
 
   private static List<Condition> conditions(@Nullable ControlPlaneEndpointStatus status) {

@@ -20,17 +20,17 @@ final class SecondMachines {
   private SecondMachines() {}
 
   /** The False condition; empty if no such machine answers. */
-  static Optional<ConditionResult> found(EndpointFacts snapshot) {
+  static Optional<ConditionResult> found(EndpointFacts facts) {
     List<String> texts = new ArrayList<>();
-    for (HolderViews view : snapshot.holders().views()) {
-      snapshot
+    for (HolderViews view : facts.holders().views()) {
+      facts
           .reports()
           .forEach(
               (holder, report) -> {
                 if (view.heard().contains(holder)
-                    && !snapshot.view().hasYielded(report, view.address())) {
+                    && !facts.view().hasYielded(report, view.address())) {
                   report.alsoAnswering().getOrDefault(view.address(), List.of()).stream()
-                      .flatMap(mac -> text(snapshot, view, holder, mac).stream())
+                      .flatMap(mac -> text(facts, view, holder, mac).stream())
                       .forEach(texts::add);
                 }
               });
@@ -43,15 +43,15 @@ final class SecondMachines {
   }
 
   /** The True condition. It claims nothing about other machines unless the holders have asked. */
-  static ConditionResult none(EndpointFacts snapshot) {
+  static ConditionResult none(EndpointFacts facts) {
     List<IpAddress> unasked =
-        snapshot.addresses().stream()
+        facts.addresses().stream()
             .filter(
                 address ->
-                    snapshot.reports().values().stream()
+                    facts.reports().values().stream()
                         .noneMatch(report -> report.alsoAnswering().containsKey(address)))
             .toList();
-    String kind = snapshot.hasIpv6() ? "ARP or NDP" : "ARP";
+    String kind = facts.hasIpv6() ? "ARP or NDP" : "ARP";
     return new ConditionResult(
         ConditionStatus.TRUE,
         EndpointReason.ONE_HOLDER,
@@ -65,13 +65,15 @@ final class SecondMachines {
 
   /** Empty for a node whose own report tells whether it has the address: that is newer. */
   private static Optional<String> text(
-      EndpointFacts snapshot, HolderViews view, String holder, String mac) {
+      EndpointFacts facts, HolderViews view, String holder, String mac) {
     IpAddress address = view.address();
     Optional<NodeObservation> node =
-        snapshot.view().nodes().values().stream().filter(sight -> has(sight, mac)).findFirst();
+        facts.view().nodes().values().stream()
+            .filter(observation -> has(observation, mac))
+            .findFirst();
     if (node.filter(n -> view.heard().contains(n.node()) && runs(n, address)).isPresent()) {
       // The other sources leave out the address of a demoted node, because it should be muted.
-      return node.filter(n -> keeps(snapshot, n, address))
+      return node.filter(n -> keeps(facts, n, address))
           .map(
               n ->
                   "Virtual IP %s is on node %s, but the demoted node %s answers for it, too. Repair that node, or power it off."
@@ -81,7 +83,7 @@ final class SecondMachines {
         node.map(
                 n ->
                     "node %s (%s) answers for it, too. %s"
-                        .formatted(n.node(), mac, remedy(snapshot, n, address)))
+                        .formatted(n.node(), mac, remedy(facts, n, address)))
             .orElse(
                 ("the machine with hardware address %s answers for it, too. Remove the address"
                         + " there; the switch's MAC address table shows its port")
@@ -90,8 +92,8 @@ final class SecondMachines {
   }
 
   /** A node that hears no VRRP takes the address again when somebody removes it. */
-  private static String remedy(EndpointFacts snapshot, NodeObservation node, IpAddress address) {
-    return snapshot.view().partialFailures(snapshot.now()).contains(node.node())
+  private static String remedy(EndpointFacts facts, NodeObservation node, IpAddress address) {
+    return facts.view().partialFailures(facts.now()).contains(node.node())
         ? "That node has a partial failure. Repair it, or power it off"
         : ("Check that %1$s receives packets. If it does, check its kubelet and its vip pod, and"
                 + " if its address has not expired after 15 s, remove it there: ip address flush"
@@ -104,11 +106,9 @@ final class SecondMachines {
     return last != null && last.interfaces().stream().anyMatch(nic -> mac.equals(nic.mac()));
   }
 
-  private static boolean keeps(EndpointFacts snapshot, NodeObservation node, IpAddress address) {
+  private static boolean keeps(EndpointFacts facts, NodeObservation node, IpAddress address) {
     NodeReport last = node.report();
-    return last != null
-        && last.held().contains(address)
-        && snapshot.view().hasYielded(last, address);
+    return last != null && last.held().contains(address) && facts.view().hasYielded(last, address);
   }
 
   private static boolean runs(NodeObservation node, IpAddress address) {

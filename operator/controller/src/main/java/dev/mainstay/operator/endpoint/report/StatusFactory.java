@@ -45,37 +45,36 @@ final class StatusFactory {
   private StatusFactory() {}
 
   static ControlPlaneEndpointStatus status(
-      EndpointFacts snapshot, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
+      EndpointFacts facts, Outcome outcome, Doubts doubts, @Nullable FailoverStatus failover) {
     EndpointPlan plan = outcome.plan();
     Map<IpAddress, HolderViews> holders = new HashMap<>();
-    snapshot.holders().views().forEach(view -> holders.put(view.address(), view));
+    facts.holders().views().forEach(view -> holders.put(view.address(), view));
     List<VirtualIPStatus> addresses =
         plan.instances().stream()
             .map(
                 i ->
-                    snapshot.spec().routed()
-                        ? announced(snapshot, i)
-                        : address(
-                            snapshot, plan, i, Objects.requireNonNull(holders.get(i.address()))))
+                    facts.spec().routed()
+                        ? announced(facts, i)
+                        : address(facts, plan, i, Objects.requireNonNull(holders.get(i.address()))))
             .toList();
-    ControlPlaneEndpointStatus before = snapshot.status();
+    ControlPlaneEndpointStatus before = facts.status();
     var conditions =
         new ConditionSet(
             before == null || before.conditions() == null ? List.of() : before.conditions(),
-            snapshot.generation(),
-            Clock.fixed(snapshot.now(), ZoneOffset.UTC));
-    List<Warning> warnings = EndpointWarnings.of(snapshot, plan);
-    Conditions.put(conditions, snapshot, outcome, doubts, warnings);
+            facts.generation(),
+            Clock.fixed(facts.now(), ZoneOffset.UTC));
+    List<Warning> warnings = EndpointWarnings.of(facts, plan);
+    Conditions.put(conditions, facts, outcome, doubts, warnings);
     var slot = new PortSlot(plan.slot());
     IpAddress first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
     return new ControlPlaneEndpointStatus(
-        snapshot.generation(),
+        facts.generation(),
         first == null ? null : "https://" + first.withPort(plan.port()),
         addresses.isEmpty() ? null : holder(addresses.getFirst()),
-        snapshot.readyNodes() + "/" + snapshot.nodes().size(),
-        snapshot.backendsUp() + "/" + snapshot.backends(),
+        facts.readyNodes() + "/" + facts.nodes().size(),
+        facts.backendsUp() + "/" + facts.backends(),
         addresses,
-        nodes(snapshot),
+        nodes(facts),
         new Ports(slot.answerPort(), slot.statusPort()),
         failover,
         outcome.switchover(),
@@ -90,7 +89,7 @@ final class StatusFactory {
   }
 
   /** An address that every node should announce by BGP. */
-  private static VirtualIPStatus announced(EndpointFacts snapshot, VrrpPlan.Instance instance) {
+  private static VirtualIPStatus announced(EndpointFacts facts, VrrpPlan.Instance instance) {
     return new VirtualIPStatus(
         instance.address().toString(),
         SpecValues.LOOPBACK,
@@ -99,7 +98,7 @@ final class StatusFactory {
         null,
         null,
         candidates(instance),
-        snapshot.announcing().getOrDefault(instance.address(), Set.of()).stream()
+        facts.announcing().getOrDefault(instance.address(), Set.of()).stream()
             .limit(MAX_NODES)
             .toList());
   }
@@ -113,7 +112,7 @@ final class StatusFactory {
   }
 
   private static VirtualIPStatus address(
-      EndpointFacts snapshot, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
+      EndpointFacts facts, EndpointPlan plan, VrrpPlan.Instance instance, HolderViews views) {
     Optional<String> holder = views.holder();
     Allocation.Instance allocated = plan.allocation().instances().get(instance.address());
     return new VirtualIPStatus(
@@ -123,7 +122,7 @@ final class StatusFactory {
             .map(Allocation.VrrpMember::iface)
             .orElse(null),
         holder.orElse(null),
-        holder.map(h -> since(snapshot, instance.address(), h)).orElse(null),
+        holder.map(h -> since(facts, instance.address(), h)).orElse(null),
         holder.map(views::observedBy).orElse(null),
         instance.routerId(),
         candidates(instance),
@@ -134,29 +133,27 @@ final class StatusFactory {
    * When the holder took the address. The time in the status is kept while the holder stays the
    * same; otherwise this is the time of the snapshot.
    */
-  private static String since(EndpointFacts snapshot, IpAddress address, String holder) {
-    return Optional.ofNullable(snapshot.status())
-        .map(ControlPlaneEndpointStatus::virtualIPs)
-        .stream()
+  private static String since(EndpointFacts facts, IpAddress address, String holder) {
+    return Optional.ofNullable(facts.status()).map(ControlPlaneEndpointStatus::virtualIPs).stream()
         .flatMap(List::stream)
         .filter(v -> v.address().equals(address.toString()) && holder.equals(v.holder()))
         .map(VirtualIPStatus::since)
         .findFirst()
-        .orElse(Timestamps.format(snapshot.now()));
+        .orElse(Timestamps.format(facts.now()));
   }
 
-  private static List<NodeStatus> nodes(EndpointFacts snapshot) {
-    CertificateDates dates = snapshot.findings().dates();
-    PartialFailures broken = snapshot.partialFailures();
-    Set<String> holders = snapshot.holders().nodes();
+  private static List<NodeStatus> nodes(EndpointFacts facts) {
+    CertificateDates dates = facts.findings().dates();
+    PartialFailures broken = facts.partialFailures();
+    Set<String> holders = facts.holders().nodes();
     List<NodeStatus> result = new ArrayList<>();
-    snapshot.nodeAddresses().entrySet().stream()
+    facts.nodeAddresses().entrySet().stream()
         .limit(MAX_NODES)
         .forEach(
             n -> {
-              NodeObservation sight = snapshot.view().nodes().get(n.getKey());
+              NodeObservation observation = facts.view().nodes().get(n.getKey());
               Optional<NodeReport> report =
-                  Optional.ofNullable(sight).flatMap(s -> s.fresh(snapshot.now()));
+                  Optional.ofNullable(observation).flatMap(s -> s.fresh(facts.now()));
               boolean fault = broken.contains(n.getKey()) && !holders.contains(n.getKey());
               result.add(
                   new NodeStatus(
@@ -166,9 +163,9 @@ final class StatusFactory {
                       report.map(r -> r.healthyLoadBalancers() + "/2").orElse(null),
                       report.map(NodeReport::backendsUp).orElse(null),
                       report.map(NodeReport::config).map(NodeReport.Config::hash).orElse(null),
-                      report.isPresent() || sight == null || sight.seen() == null
+                      report.isPresent() || observation == null || observation.seen() == null
                           ? null
-                          : Timestamps.format(sight.seen()),
+                          : Timestamps.format(observation.seen()),
                       dates.notAfter(n.getKey()).map(Instant::toString).orElse(null),
                       broken.evidence().get(n.getKey())));
             });

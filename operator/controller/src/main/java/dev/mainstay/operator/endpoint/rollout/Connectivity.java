@@ -24,15 +24,15 @@ import org.jspecify.annotations.Nullable;
 public record Connectivity(
     Map<IpAddress, Set<String>> offline, Map<IpAddress, Set<String>> online) {
   /** With BGP no node is offline, because the addresses belong to no network. */
-  public static Connectivity of(EndpointFacts snapshot, EndpointPlan plan) {
+  public static Connectivity of(EndpointFacts facts, EndpointPlan plan) {
     Map<IpAddress, Set<String>> offline = new TreeMap<>();
     Map<IpAddress, Set<String>> online = new TreeMap<>();
     Set<String> members = plan.candidates();
-    Map<String, NodeReport> reports = snapshot.reports();
+    Map<String, NodeReport> reports = facts.reports();
     for (Instance instance : plan.instances()) {
       Set<String> without = new TreeSet<>();
       Set<String> with = new TreeSet<>();
-      for (NodeFacts node : snapshot.nodeFacts()) {
+      for (NodeFacts node : facts.nodeFacts()) {
         if (!members.contains(node.name())) {
           continue;
         }
@@ -40,7 +40,7 @@ public record Connectivity(
             && isOffline(node, instance)
             && !takesPart(reports.get(node.name()), instance.address())) {
           without.add(node.name());
-        } else if (snapshot.ready(node.name()) || reports.containsKey(node.name())) {
+        } else if (facts.ready(node.name()) || reports.containsKey(node.name())) {
           with.add(node.name());
         }
       }

@@ -22,29 +22,29 @@ public final class DrainProgress {
   /** The new holder wakes the clients of the old one within this time. */
   static final Duration WAKE_UP = Duration.ofMillis(1500);
 
-  private final EndpointFacts snapshot;
+  private final EndpointFacts facts;
   private final Outcome outcome;
   private final String node;
   private final Map<String, NodeReport> reports;
   private final List<String> waiting = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
 
-  private DrainProgress(EndpointFacts snapshot, Outcome outcome, String node) {
-    this.snapshot = snapshot;
+  private DrainProgress(EndpointFacts facts, Outcome outcome, String node) {
+    this.facts = facts;
     this.outcome = outcome;
     this.node = node;
-    this.reports = snapshot.reports();
+    this.reports = facts.reports();
   }
 
   /** {@code node}: has the permit. */
-  public static Progress of(EndpointFacts snapshot, Outcome outcome, String node) {
-    boolean serves = !snapshot.served().isEmpty() || !snapshot.nodeConfigs().isEmpty();
-    boolean uses = snapshot.nodes().containsKey(node) || snapshot.nodeConfigs().containsKey(node);
-    return serves && uses ? new DrainProgress(snapshot, outcome, node).judge() : Progress.LEFT;
+  public static Progress of(EndpointFacts facts, Outcome outcome, String node) {
+    boolean serves = !facts.served().isEmpty() || !facts.nodeConfigs().isEmpty();
+    boolean uses = facts.nodes().containsKey(node) || facts.nodeConfigs().containsKey(node);
+    return serves && uses ? new DrainProgress(facts, outcome, node).judge() : Progress.LEFT;
   }
 
   private Progress judge() {
-    if (snapshot.spec().paused()) {
+    if (facts.spec().paused()) {
       add(waiting, "spec.paused is true, so nothing is moved. Set it to false to continue.");
     } else {
       apiServer();
@@ -59,8 +59,8 @@ public final class DrainProgress {
       add(skipped, "%s has the only API server, which stays in use.".formatted(node));
       return;
     }
-    for (String other : snapshot.nodes().keySet()) {
-      if (!other.equals(node) && snapshot.nodeConfigs().containsKey(other)) {
+    for (String other : facts.nodes().keySet()) {
+      if (!other.equals(node) && facts.nodeConfigs().containsKey(other)) {
         confirmation(other);
       }
     }
@@ -68,12 +68,12 @@ public final class DrainProgress {
 
   private void confirmation(String other) {
     NodeReport report = reports.get(other);
-    boolean holds = snapshot.holders().nodes().contains(other);
-    if (!holds && snapshot.partialFailures().contains(other)) {
+    boolean holds = facts.holders().nodes().contains(other);
+    if (!holds && facts.partialFailures().contains(other)) {
       return; // it has no clients, and may be unable to confirm
     }
     if (report == null) {
-      if (holds || (snapshot.ready(other) && !snapshot.drain().releases(other))) {
+      if (holds || (facts.ready(other) && !facts.drain().releases(other))) {
         silent(other);
       }
     } else if (!report.drained().contains(node) && (holds || report.healthyLoadBalancers() > 0)) {
@@ -98,17 +98,17 @@ public final class DrainProgress {
           "only %s can hold virtual IP %s, which will go down with it."
               .formatted(node, IpAddress.join(", ", fixed)));
     }
-    if (snapshot.spec().routed()) {
+    if (facts.spec().routed()) {
       if (fixed.isEmpty()) {
         routes();
       }
-    } else if (!fixed.containsAll(snapshot.addresses())) {
+    } else if (!fixed.containsAll(facts.addresses())) {
       obstacle(fixed).ifPresent(why -> add(waiting, why + " " + outcome.step().description()));
     }
   }
 
   private Optional<String> obstacle(List<IpAddress> fixed) {
-    if (snapshot.addresses().stream()
+    if (facts.addresses().stream()
         .anyMatch(address -> !fixed.contains(address) && holds(address))) {
       return Optional.of("%s still holds a virtual IP.".formatted(node));
     }
@@ -124,22 +124,22 @@ public final class DrainProgress {
   }
 
   private boolean holds(IpAddress address) {
-    HolderObservation sight = snapshot.holders().own();
-    return node.equals(sight.answers().get(address))
-        || sight.kernels().getOrDefault(address, Set.of()).contains(node)
-        || sight.claims().getOrDefault(address, Set.of()).contains(node);
+    HolderObservation observation = facts.holders().own();
+    return node.equals(observation.answers().get(address))
+        || observation.kernels().getOrDefault(address, Set.of()).contains(node)
+        || observation.claims().getOrDefault(address, Set.of()).contains(node);
   }
 
   /** A move between other nodes counts too, because it resets all connections. */
   private boolean disturbs(SwitchoverRun run) {
     return run.endedAt() == null
-        || Duration.between(SwitchoverEnd.at(run), snapshot.now()).abs().compareTo(WAKE_UP) < 0;
+        || Duration.between(SwitchoverEnd.at(run), facts.now()).abs().compareTo(WAKE_UP) < 0;
   }
 
   /** What an earlier configuration allows is not known, so the written one has to run. */
   private boolean mayPreempt() {
-    String written = snapshot.nodeConfigs().get(node);
-    String running = snapshot.running().get(node);
+    String written = facts.nodeConfigs().get(node);
+    String running = facts.running().get(node);
     return written != null
         && running != null
         && (NodeConfig.read(written).preempts()
@@ -149,7 +149,7 @@ public final class DrainProgress {
   private void routes() {
     NodeReport report = reports.get(node);
     if (report == null) {
-      if (snapshot.ready(node)) {
+      if (facts.ready(node)) {
         silent(node);
       }
     } else if (!report.held().isEmpty()) {
@@ -165,6 +165,6 @@ public final class DrainProgress {
   }
 
   private void add(List<String> messages, String text) {
-    messages.add("ControlPlaneEndpoint %s: %s".formatted(snapshot.name(), text.strip()));
+    messages.add("ControlPlaneEndpoint %s: %s".formatted(facts.name(), text.strip()));
   }
 }

@@ -39,14 +39,14 @@ public final class LeavingNodes {
   }
 
   /** The same settings, with pods on the nodes that have not finished leaving. */
-  public ChildSettings keepPods(ChildSettings settings, EndpointFacts snapshot, Agents agents) {
-    Set<String> leaving = new TreeSet<>(seated(snapshot));
+  public ChildSettings keepPods(ChildSettings settings, EndpointFacts facts, Agents agents) {
+    Set<String> leaving = new TreeSet<>(seated(facts));
     leaving.removeAll(settings.seated());
-    leaving.removeAll(snapshot.nodes().keySet());
+    leaving.removeAll(facts.nodes().keySet());
     ending.retain(leaving);
     int port = new PortSlot(settings.slot()).statusPort();
     return settings.alsoSeated(
-        snapshot.cluster().nodes().stream()
+        facts.cluster().nodes().stream()
             .filter(node -> leaving.contains(node.name()) && node.runsHostPods())
             .filter(node -> ending.time(node.name(), true).compareTo(LIMIT) < 0)
             .filter(node -> !hasEnded(node.internalIp().flatMap(ip -> agents.ask(ip, port))))
@@ -55,8 +55,8 @@ public final class LeavingNodes {
   }
 
   /** Nodes that have an agent because its DaemonSet names them. */
-  private static List<String> seated(EndpointFacts snapshot) {
-    return Optional.ofNullable(snapshot.daemonSets().get(Component.VIP))
+  private static List<String> seated(EndpointFacts facts) {
+    return Optional.ofNullable(facts.daemonSets().get(Component.VIP))
         .map(set -> Labels.annotation(set, Labels.SEATED))
         .map(names -> List.of(names.split(",", -1)))
         .orElse(List.of());

@@ -22,15 +22,15 @@ record NetworkFaults(Set<IpAddress> dead, Set<IpAddress> unprotected) {
   /** Much longer than two reports can disagree about an ordinary move. */
   private static final Duration SPLIT = Duration.ofSeconds(10);
 
-  static NetworkFaults of(EndpointFacts snapshot, Connectivity links, Timer holderInDoubt) {
-    Set<IpAddress> split = split(snapshot.holders(), links, holderInDoubt);
+  static NetworkFaults of(EndpointFacts facts, Connectivity links, Timer holderInDoubt) {
+    Set<IpAddress> split = split(facts.holders(), links, holderInDoubt);
     Set<IpAddress> dead = links.leftOnFewerThan(1);
     dead.addAll(split);
     Set<IpAddress> unprotected = links.leftOnFewerThan(2);
     unprotected.addAll(split);
     return new NetworkFaults(
-        dead.containsAll(snapshot.addresses()) ? Set.of() : dead,
-        dead.containsAll(snapshot.addresses()) || snapshot.addresses().size() < 2
+        dead.containsAll(facts.addresses()) ? Set.of() : dead,
+        dead.containsAll(facts.addresses()) || facts.addresses().size() < 2
             ? Set.of()
             : unprotected);
   }

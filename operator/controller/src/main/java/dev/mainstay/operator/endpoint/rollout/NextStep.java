@@ -42,7 +42,7 @@ public final class NextStep {
           EndpointReason.LAST_BACKEND);
 
   private final Provider provider;
-  private final EndpointFacts snapshot;
+  private final EndpointFacts facts;
   private final RolloutMemory memory;
   private final EndpointPlan plan;
   private final Rendering rendering;
@@ -69,28 +69,28 @@ public final class NextStep {
    */
   public NextStep(
       Provider provider,
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       RolloutMemory memory,
       EndpointPlan plan,
       Rendering rendering,
       Map<Component, String> templates) {
     this.provider = provider;
-    this.snapshot = snapshot;
+    this.facts = facts;
     this.memory = memory;
     this.plan = plan;
     this.rendering = rendering;
-    Map<Component, Set<String>> holding = provider.holding(snapshot, plan, rendering.nodes());
+    Map<Component, Set<String>> holding = provider.holding(facts, plan, rendering.nodes());
     this.fitness =
         new RolloutReadiness(
-            snapshot,
+            facts,
             provider.name(),
             holding.keySet(),
             templates,
             rendering.loadBalancer(),
             memory.pods);
-    this.faults = NetworkFaults.of(snapshot, fitness.links(), memory.holderInDoubt);
-    this.states = new RolloutStates(snapshot, templates, rendering, fitness, holding, faults);
-    this.servers = ServerListUpdate.of(snapshot, rendering.servers());
+    this.faults = NetworkFaults.of(facts, fitness.links(), memory.holderInDoubt);
+    this.states = new RolloutStates(facts, templates, rendering, fitness, holding, faults);
+    this.servers = ServerListUpdate.of(facts, rendering.servers());
   }
 
   /**
@@ -116,7 +116,7 @@ public final class NextStep {
       }
       case Verdict.Hold h -> {
         Optional<RolloutStep> urgent =
-            waits(h, snapshot) ? Optional.empty() : urgent(states.all(damaged));
+            waits(h, facts) ? Optional.empty() : urgent(states.all(damaged));
         yield instead(
             urgent.orElseGet(() -> new RolloutStep.Wait(h.reason(), h.message() + unmet())));
       }
@@ -143,13 +143,13 @@ public final class NextStep {
             () ->
                 ProviderChange.isPending(state)
                     ? Optional.empty()
-                    : VacantAddresses.taken(state, vacant(snapshot)));
+                    : VacantAddresses.taken(state, vacant(facts)));
   }
 
   /** The replicas' probes count too, because they may come from another network. */
-  private static Map<IpAddress, Set<String>> vacant(EndpointFacts snapshot) {
-    Map<IpAddress, Set<String>> vacant = VacantAddresses.in(snapshot.reports());
-    snapshot.holders().views().stream()
+  private static Map<IpAddress, Set<String>> vacant(EndpointFacts facts) {
+    Map<IpAddress, Set<String>> vacant = VacantAddresses.in(facts.reports());
+    facts.holders().views().stream()
         .filter(view -> !view.network().isEmpty() || !view.kernels().isEmpty())
         .forEach(view -> vacant.remove(view.address()));
     return vacant;
@@ -159,10 +159,10 @@ public final class NextStep {
    * Whether the verdict blocks every step. While we wait for agents, their pods are still started.
    * A wait for a node that leaves does not keep a vacant address from the others.
    */
-  public static boolean waits(Verdict verdict, EndpointFacts snapshot) {
+  public static boolean waits(Verdict verdict, EndpointFacts facts) {
     return verdict instanceof Verdict.Hold h
         && h.reason() != EndpointReason.WAITING_FOR_AGENTS
-        && (!WAITS_FOR_A_NODE.contains(h.reason()) || vacant(snapshot).isEmpty());
+        && (!WAITS_FOR_A_NODE.contains(h.reason()) || vacant(facts).isEmpty());
   }
 
   /**
@@ -171,9 +171,9 @@ public final class NextStep {
    */
   private String unmet() {
     List<String> wishes = new ArrayList<>();
-    boolean drained = !snapshot.nodes().values().stream().allMatch(Node::cordoned);
-    snapshot.holders().nodes().stream()
-        .filter(node -> drained && snapshot.cordoned(node))
+    boolean drained = !facts.nodes().values().stream().allMatch(Node::cordoned);
+    facts.holders().nodes().stream()
+        .filter(node -> drained && facts.cordoned(node))
         .forEach(node -> wishes.add("cordoned node " + node + " keeps its virtual IP"));
     SwitchoverStatus status = switchover();
     String answered = status == null || status.request() == null ? "" : status.request().node();
@@ -184,7 +184,7 @@ public final class NextStep {
   }
 
   private Optional<String> asked() {
-    return Optional.ofNullable(Labels.annotation(snapshot.endpoint(), Labels.SWITCHOVER))
+    return Optional.ofNullable(Labels.annotation(facts.endpoint(), Labels.SWITCHOVER))
         .map(node -> Excerpt.line(node, 253, Excerpt.DOTS))
         .filter(node -> !node.isEmpty());
   }
@@ -199,25 +199,25 @@ public final class NextStep {
       return instead(step);
     }
     Optional<RolloutStep> repair =
-        moving ? Optional.empty() : provider.repair(snapshot, plan, state, memory.leases);
+        moving ? Optional.empty() : provider.repair(facts, plan, state, memory.leases);
     if (repair.isPresent()) {
       return instead(repair.get());
     }
-    Map<IpAddress, Optional<String>> holders = faults.served(snapshot.holders()).agreed();
+    Map<IpAddress, Optional<String>> holders = faults.served(facts.holders()).agreed();
     Switchovers.Decision decision =
         Switchovers.decide(
             new Switchovers.Input(
-                snapshot.name(),
-                snapshot.now(),
+                facts.name(),
+                facts.now(),
                 asked(),
                 running(),
                 step instanceof RolloutStep.HandOver h ? Optional.of(h) : Optional.empty(),
                 holders,
                 candidates(state, holders),
-                snapshot.drain()));
+                facts.drain()));
     RolloutStep next =
         SwitchoverSteps.next(
-            state, decision, step, run -> provider.release(snapshot.name(), state, run));
+            state, decision, step, run -> provider.release(facts.name(), state, run));
     if (next instanceof RolloutStep.ReplacePod r) {
       fitness.restartTimeLimit(r.node(), r.component());
     }
@@ -227,11 +227,11 @@ public final class NextStep {
 
   /** The status of planned moves while no step is decided; null if there is none. */
   private @Nullable SwitchoverStatus switchover() {
-    return SwitchoverEnd.overdue(snapshot.name(), running(), snapshot.now());
+    return SwitchoverEnd.overdue(facts.name(), running(), facts.now());
   }
 
   private @Nullable SwitchoverStatus running() {
-    ControlPlaneEndpointStatus status = snapshot.status();
+    ControlPlaneEndpointStatus status = facts.status();
     return status == null ? null : status.switchover();
   }
 
@@ -244,20 +244,20 @@ public final class NextStep {
     // Only addresses with a holder can move now. Network faults of other addresses do not matter.
     Predicate<IpAddress> held =
         address -> holders.getOrDefault(address, Optional.empty()).isPresent();
-    Map<String, NodeReport> reports = snapshot.reports();
+    Map<String, NodeReport> reports = facts.reports();
     // Fitness ignores these, because the roll-out that ends a demotion must not wait for it.
-    Map<String, String> broken = snapshot.partialFailures().evidence();
+    Map<String, String> broken = facts.partialFailures().evidence();
     return plan.instances().stream()
         .flatMap(i -> i.candidates().stream())
         .map(VrrpPlan.Candidate::node)
         .distinct()
         .map(
             node -> {
-              NodeObservation sight = snapshot.view().nodes().get(node);
+              NodeObservation observation = facts.view().nodes().get(node);
               return new Switchovers.Candidate(
                   node,
-                  sight != null && (sight.seen() != null || sight.failures() > 0),
-                  snapshot.cordoned(node),
+                  observation != null && (observation.seen() != null || observation.failures() > 0),
+                  facts.cordoned(node),
                   broken.containsKey(node) ? "it " + broken.get(node) : fitness.unfit(node, held),
                   reports.containsKey(node) || broken.containsKey(node),
                   state.holding().keySet().stream()

@@ -57,7 +57,7 @@ public record Outcome(
   }
 
   /** Time until the next reconcile, unless an event triggers it earlier. */
-  public Duration pause(EndpointFacts snapshot) {
+  public Duration pause(EndpointFacts facts) {
     Duration pause =
         switch (pending()) {
           case RolloutStep.Done d -> AT_REST;
@@ -68,9 +68,9 @@ public record Outcome(
         };
     // No event arrives when a doubt has lasted long enough to change the conditions.
     boolean doubt =
-        snapshot.holders().doubt().isPresent()
-            || !snapshot.holders().oneSided().isEmpty()
-            || snapshot.expectsChange();
+        facts.holders().doubt().isPresent()
+            || !facts.holders().oneSided().isEmpty()
+            || facts.expectsChange();
     return doubt && pause.compareTo(WHILE_IN_DOUBT) > 0 ? WHILE_IN_DOUBT : pause;
   }
 }

@@ -43,12 +43,12 @@ public interface Provider {
   }
 
   /** Whether it can do what the spec asks for. */
-  default Verdict mayServe(EndpointFacts snapshot) {
+  default Verdict mayServe(EndpointFacts facts) {
     return new Verdict.Allow();
   }
 
   /** By node, the configuration that its agent reads. */
-  Map<String, String> texts(EndpointFacts snapshot, EndpointPlan plan);
+  Map<String, String> texts(EndpointFacts facts, EndpointPlan plan);
 
   /** The DaemonSets that only this provider has. {@code texts}: of {@link #texts}. */
   default Map<Component, Workload> workloads(
@@ -61,14 +61,14 @@ public interface Provider {
    * addresses over before such a pod is replaced.
    */
   Map<Component, Set<String>> holding(
-      EndpointFacts snapshot, EndpointPlan plan, Map<String, String> texts);
+      EndpointFacts facts, EndpointPlan plan, Map<String, String> texts);
 
   /**
    * A step that gives an address back to its clients, where the program does not do that by itself.
    * It comes before the steps of a roll-out.
    */
   default Optional<RolloutStep> repair(
-      EndpointFacts snapshot, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
+      EndpointFacts facts, EndpointPlan plan, RolloutState state, LeaseFaults faults) {
     return Optional.empty();
   }
 

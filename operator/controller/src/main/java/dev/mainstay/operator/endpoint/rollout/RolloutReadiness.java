@@ -40,7 +40,7 @@ final class RolloutReadiness {
    */
   static final Duration SETTLED = Duration.ofSeconds(5);
 
-  private final EndpointFacts snapshot;
+  private final EndpointFacts facts;
   private final Map<String, NodeReport> reports;
   private final String provider;
   private final Set<Component> holding;
@@ -72,22 +72,22 @@ final class RolloutReadiness {
    * @param loadBalancer wanted haproxy.cfg
    */
   RolloutReadiness(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       String provider,
       Set<Component> holding,
       Map<Component, String> templates,
       String loadBalancer,
       PodTimers timers) {
-    this.snapshot = snapshot;
+    this.facts = facts;
     this.provider = provider;
     this.holding = holding;
-    this.reports = snapshot.reports();
+    this.reports = facts.reports();
     this.templates = templates;
     this.loadBalancerHash = ConfigHash.of(loadBalancer);
     this.timers = timers;
-    this.links = Connectivity.of(snapshot, snapshot.plan());
+    this.links = Connectivity.of(facts, facts.plan());
     timers.ready.retain(
-        snapshot.pods().stream().flatMap(pod -> PodFacts.readyStart(pod).stream()).toList());
+        facts.pods().stream().flatMap(pod -> PodFacts.readyStart(pod).stream()).toList());
   }
 
   /** Gives a replacement pod the full time limit. */
@@ -123,7 +123,7 @@ final class RolloutReadiness {
       return "node " + node + " does not report";
     }
     if (!component.balances()) {
-      return holding.contains(component) && snapshot.nodeConfigs().containsKey(node)
+      return holding.contains(component) && facts.nodeConfigs().containsKey(node)
           ? unfit(node)
           : "";
     }
@@ -171,7 +171,7 @@ final class RolloutReadiness {
    */
   String unfit(String name, Predicate<IpAddress> addresses) {
     NodeReport report = reports.get(name);
-    Node node = snapshot.nodes().get(name);
+    Node node = facts.nodes().get(name);
     if (node == null || !node.runsHostPods()) {
       return "its Node is not Ready";
     }
@@ -184,7 +184,7 @@ final class RolloutReadiness {
     if (report.vrrp().isEmpty()) {
       return "its %s has no configuration yet".formatted(provider);
     }
-    Set<IpAddress> expected = new HashSet<>(snapshot.addresses());
+    Set<IpAddress> expected = new HashSet<>(facts.addresses());
     expected.removeAll(links.excused(name));
     String states =
         report.vrrp().stream()

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Makes a {@link RolloutState} from the snapshot. */
 final class RolloutStates {
-  private final EndpointFacts snapshot;
+  private final EndpointFacts facts;
   private final Map<Component, String> templates;
   private final Rendering rendering;
   private final RolloutReadiness fitness;
@@ -35,16 +35,16 @@ final class RolloutStates {
   private final Holders movable;
 
   RolloutStates(
-      EndpointFacts snapshot,
+      EndpointFacts facts,
       Map<Component, String> templates,
       Rendering rendering,
       RolloutReadiness fitness,
       Map<Component, Set<String>> holding,
       NetworkFaults faults) {
-    this.served = faults.served(snapshot.holders());
-    this.movable = faults.movable(snapshot.holders());
+    this.served = faults.served(facts.holders());
+    this.movable = faults.movable(facts.holders());
     this.holding = holding;
-    this.snapshot = snapshot;
+    this.facts = facts;
     this.templates = templates;
     this.rendering = rendering;
     this.fitness = fitness;
@@ -65,7 +65,7 @@ final class RolloutStates {
         templates,
         damaged,
         // A new address has no holder before its configuration is written.
-        movable.doubt(snapshot::isConfigured).map(ConditionResult::message).orElse(""),
+        movable.doubt(facts::isConfigured).map(ConditionResult::message).orElse(""),
         movable.contested(),
         owned(),
         rendering.nodes());
@@ -78,15 +78,15 @@ final class RolloutStates {
       Map<IpAddress, Set<String>> contested,
       Map<IpAddress, List<String>> owned,
       Map<String, String> wantedConfigs) {
-    List<RolloutState.Pod> pods = snapshot.pods().stream().flatMap(this::pod).toList();
+    List<RolloutState.Pod> pods = facts.pods().stream().flatMap(this::pod).toList();
     Map<String, RolloutState.Node> nodes = new HashMap<>();
-    snapshot.nodes().forEach((name, n) -> nodes.put(name, node(name, n, pods)));
+    facts.nodes().forEach((name, n) -> nodes.put(name, node(name, n, pods)));
     return new RolloutState(
-        "ControlPlaneEndpoint " + snapshot.name(),
+        "ControlPlaneEndpoint " + facts.name(),
         wantedTemplates,
         liveTemplates(),
         damaged,
-        snapshot.refusals(),
+        facts.refusals(),
         pods,
         nodes,
         movable.nodes(),
@@ -96,7 +96,7 @@ final class RolloutStates {
         owned,
         managed(),
         wantedConfigs,
-        snapshot.nodeConfigs(),
+        facts.nodeConfigs(),
         holding);
   }
 
@@ -106,11 +106,11 @@ final class RolloutStates {
    */
   private Map<IpAddress, List<String>> owned() {
     Map<IpAddress, List<String>> owned = new HashMap<>();
-    if (snapshot.former().kubeVip() != null || snapshot.runsFurther()) {
+    if (facts.former().kubeVip() != null || facts.runsFurther()) {
       return owned;
     }
     for (HolderViews views : served.views()) {
-      Set<String> nodes = snapshot.former().of(views.address());
+      Set<String> nodes = facts.former().of(views.address());
       if (!nodes.isEmpty() && views.claims().isEmpty()) {
         String answers = views.holder().orElse("");
         owned.put(
@@ -122,18 +122,18 @@ final class RolloutStates {
   }
 
   private String managed() {
-    String node = snapshot.former().kubeVip();
+    String node = facts.former().kubeVip();
     return node == null
         ? ""
         : ("ControlPlaneEndpoint %s: kube-vip on node %s has the virtual IP. keepalived is ready on"
                 + " the nodes, and takes it as soon as kube-vip has stopped on all of them:"
                 + " docs/from-kube-vip.md has the commands.")
-            .formatted(snapshot.name(), node);
+            .formatted(facts.name(), node);
   }
 
   private Map<Component, String> liveTemplates() {
     Map<Component, String> live = new TreeMap<>();
-    snapshot
+    facts
         .daemonSets()
         .forEach(
             (component, set) -> {
@@ -146,9 +146,9 @@ final class RolloutStates {
   }
 
   private RolloutState.Node node(String name, Node node, List<RolloutState.Pod> pods) {
-    NodeObservation sight = snapshot.view().nodes().get(name);
+    NodeObservation observation = facts.view().nodes().get(name);
     Optional<NodeReport.Config> config =
-        Optional.ofNullable(sight).flatMap(s -> s.fresh(snapshot.now())).map(NodeReport::config);
+        Optional.ofNullable(observation).flatMap(s -> s.fresh(facts.now())).map(NodeReport::config);
     Set<Component> overdue = new TreeSet<>();
     for (Component component : templates.keySet()) {
       boolean proven =
@@ -158,10 +158,7 @@ final class RolloutStates {
               .anyMatch(RolloutState.Pod::proven);
       boolean expected = RolloutState.runsOn(name, component, holding);
       boolean out =
-          expected
-              && snapshot.daemonSets().containsKey(component)
-              && node.runsHostPods()
-              && !proven;
+          expected && facts.daemonSets().containsKey(component) && node.runsHostPods() && !proven;
       if (fitness.overdue(name, component, out)) {
         overdue.add(component);
       }

@@ -32,13 +32,13 @@ public record ServerListUpdate(
     Map<String, NodeReport> reports,
     Predicate<String> ready) {
   /** {@code wanted}: empty if nothing is to be written. */
-  public static ServerListUpdate of(EndpointFacts snapshot, ServerList wanted) {
-    ServerList stored = ServerList.stored(snapshot.name(), snapshot.configMaps());
+  public static ServerListUpdate of(EndpointFacts facts, ServerList wanted) {
+    ServerList stored = ServerList.stored(facts.name(), facts.configMaps());
     return new ServerListUpdate(
-        isLeftOver(stored, wanted, snapshot.pods()) ? ServerList.NONE : stored,
+        isLeftOver(stored, wanted, facts.pods()) ? ServerList.NONE : stored,
         wanted,
-        snapshot.reports(),
-        snapshot::ready);
+        facts.reports(),
+        facts::ready);
   }
 
   /** Without a load balancer, nobody confirms the steps, and the first one needs the right list. */

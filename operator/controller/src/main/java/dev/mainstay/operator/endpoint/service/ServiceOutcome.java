@@ -34,7 +34,7 @@ public record ServiceOutcome(ConditionResult line, boolean inUse) {
   }
 
   private boolean asWanted() {
-    return line.truth() != ConditionStatus.FALSE || AS_WANTED.contains(line.reason());
+    return line.status() != ConditionStatus.FALSE || AS_WANTED.contains(line.reason());
   }
 
   /** No virtual IP is taken away while pods are sent to it. */

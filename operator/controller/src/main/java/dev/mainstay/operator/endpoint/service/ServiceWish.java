@@ -37,41 +37,37 @@ public record ServiceWish(
    * @param operatorPort port on which the operator's replicas look for API servers
    */
   public static ServiceWish of(
-      EndpointFacts snapshot, Family family, boolean removing, String oldest, int operatorPort) {
+      EndpointFacts facts, Family family, boolean removing, String oldest, int operatorPort) {
     List<IpAddress> first =
-        snapshot.addresses().stream().filter(a -> a.family() == family).limit(1).toList();
-    int apiPort = snapshot.cluster().apiPort();
+        facts.addresses().stream().filter(a -> a.family() == family).limit(1).toList();
+    int apiPort = facts.cluster().apiPort();
     Optional<ConditionResult> refusal = Optional.empty();
-    if (!oldest.equals(snapshot.name())) {
-      refusal = Optional.of(ServiceTexts.taken(snapshot.name(), oldest));
+    if (!oldest.equals(facts.name())) {
+      refusal = Optional.of(ServiceTexts.taken(facts.name(), oldest));
     } else if (first.isEmpty()) {
-      refusal = Optional.of(ServiceTexts.otherFamily(snapshot.name(), family));
+      refusal = Optional.of(ServiceTexts.otherFamily(facts.name(), family));
     } else if (operatorPort != apiPort) {
-      refusal =
-          Optional.of(ServiceTexts.operatorNeedsService(snapshot.name(), operatorPort, apiPort));
+      refusal = Optional.of(ServiceTexts.operatorNeedsService(facts.name(), operatorPort, apiPort));
     }
     return new ServiceWish(
-        snapshot.name(),
-        snapshot.spec().servesKubernetesService() && !removing,
+        facts.name(),
+        facts.spec().servesKubernetesService() && !removing,
         refusal,
-        new Destination(first, snapshot.spec().port()),
-        first.stream().anyMatch(address -> answers(snapshot, address)),
-        new Destination(
-            apiServers(snapshot.nodes().values(), family, snapshot.backendsDown()), apiPort),
-        removing ? List.of() : snapshot.addresses());
+        new Destination(first, facts.spec().port()),
+        first.stream().anyMatch(address -> answers(facts, address)),
+        new Destination(apiServers(facts.nodes().values(), family, facts.backendsDown()), apiPort),
+        removing ? List.of() : facts.addresses());
   }
 
-  private static boolean answers(EndpointFacts snapshot, IpAddress address) {
-    if (!snapshot.isConfigured(address) || !snapshot.anyBackendUp()) {
+  private static boolean answers(EndpointFacts facts, IpAddress address) {
+    if (!facts.isConfigured(address) || !facts.anyBackendUp()) {
       return false;
     }
-    if (snapshot.spec().routed()) {
-      return !snapshot.announcing().getOrDefault(address, Set.of()).isEmpty();
+    if (facts.spec().routed()) {
+      return !facts.announcing().getOrDefault(address, Set.of()).isEmpty();
     }
-    var answer = snapshot.holders().answers().get(address);
-    return answer != null
-        && answer.answering()
-        && !snapshot.holders().oneSided().containsKey(address);
+    var answer = facts.holders().answers().get(address);
+    return answer != null && answer.answering() && !facts.holders().oneSided().containsKey(address);
   }
 
   /**

@@ -71,10 +71,10 @@ public record BackupConditions(
   }
 
   private static Optional<BackupConditions> refused(
-      ConditionStatus truth, EtcdReason reason, String why) {
+      ConditionStatus conditionStatus, EtcdReason reason, String why) {
     return Optional.of(
         new BackupConditions(
-            new ConditionResult(truth, reason, why),
+            new ConditionResult(conditionStatus, reason, why),
             new ConditionResult(ConditionStatus.UNKNOWN, reason, why),
             List.of()));
   }
@@ -114,7 +114,7 @@ public record BackupConditions(
 
   private static ConditionResult append(ConditionResult line, String notes) {
     String start = Excerpt.cut(line.message(), ConditionSet.MAX_MESSAGE - notes.length());
-    return new ConditionResult(line.truth(), line.reason(), start + notes);
+    return new ConditionResult(line.status(), line.reason(), start + notes);
   }
 
   private static Warning unreachable(BackupPlanner plan, Backup last) {

@@ -49,7 +49,7 @@ public record BackupHealth(
                 .map(ProtectionStatus::noBackupSince)
                 .orElseGet(() -> Timestamps.format(plan.now()));
     Optional<String> lapse = lapse(plan, since, allowed(plan, before));
-    if (lapse.isPresent() || current.truth() == ConditionStatus.FALSE) {
+    if (lapse.isPresent() || current.status() == ConditionStatus.FALSE) {
       String message = lapse.map(text -> text + " ").orElse("") + current.message();
       return new BackupHealth(ProtectionStatus.FAILING, message, since, lapse.isPresent());
     }

@@ -173,10 +173,11 @@ public final class StatusFactory {
         : replace(result, ConditionType.CERTIFICATES_VALID, due.get(), before, generation);
   }
 
-  private static boolean has(EtcdTopologyStatus status, ConditionType type, ConditionStatus truth) {
+  private static boolean has(
+      EtcdTopologyStatus status, ConditionType type, ConditionStatus conditionStatus) {
     return Stream.ofNullable(status.conditions())
         .flatMap(List::stream)
-        .anyMatch(c -> c.type().equals(type.text()) && c.status().equals(truth.text()));
+        .anyMatch(c -> c.type().equals(type.text()) && c.status().equals(conditionStatus.text()));
   }
 
   /** The same status with another result for one condition. */

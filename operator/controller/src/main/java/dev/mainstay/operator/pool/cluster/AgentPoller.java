@@ -18,10 +18,10 @@ public final class AgentPoller {
   private static final int MISSES_FORGIVEN = 2;
 
   private final Agents agents;
-  private final Map<Agent, Sight> sights = new ConcurrentHashMap<>();
+  private final Map<Agent, Observation> observations = new ConcurrentHashMap<>();
   private volatile Map<Agent, String> hashes = Map.of();
 
-  private record Sight(Optional<PoolReport> report, int misses) {}
+  private record Observation(Optional<PoolReport> report, int misses) {}
 
   public AgentPoller(Agents agents) {
     this.agents = agents;
@@ -33,35 +33,37 @@ public final class AgentPoller {
    */
   public List<PoolNodes> watch(List<PoolNodes> pools) {
     List<Agent> wanted = pools.stream().flatMap(AgentPoller::agents).toList();
-    sights.keySet().retainAll(wanted);
+    observations.keySet().retainAll(wanted);
     hashes = hashes(pools);
-    List<Agent> added = wanted.stream().filter(agent -> !sights.containsKey(agent)).toList();
+    List<Agent> added = wanted.stream().filter(agent -> !observations.containsKey(agent)).toList();
     Map<Agent, PoolReport> first = agents.ask(added, hashes);
-    added.forEach(agent -> sights.put(agent, new Sight(Optional.ofNullable(first.get(agent)), 0)));
+    added.forEach(
+        agent ->
+            observations.put(agent, new Observation(Optional.ofNullable(first.get(agent)), 0)));
     return pools.stream()
         .map(
             pool ->
                 pool.with(
                     agents(pool)
-                        .flatMap(agent -> Stream.ofNullable(sights.get(agent)))
-                        .flatMap(sight -> sight.report().stream())
+                        .flatMap(agent -> Stream.ofNullable(observations.get(agent)))
+                        .flatMap(observation -> observation.report().stream())
                         .collect(Collectors.toMap(PoolReport::node, report -> report))))
         .toList();
   }
 
   /** Returns whether a report has changed. */
   public boolean poll() {
-    Map<Agent, Sight> before = Map.copyOf(sights);
+    Map<Agent, Observation> before = Map.copyOf(observations);
     Map<Agent, PoolReport> answers = agents.ask(before.keySet(), hashes);
     boolean changed = false;
     for (var entry : before.entrySet()) {
-      Sight old = entry.getValue();
+      Observation old = entry.getValue();
       PoolReport answer = answers.get(entry.getKey());
-      Sight next =
+      Observation next =
           answer != null || old.misses() >= MISSES_FORGIVEN
-              ? new Sight(Optional.ofNullable(answer), 0)
-              : new Sight(old.report(), old.misses() + 1);
-      sights.replace(entry.getKey(), next);
+              ? new Observation(Optional.ofNullable(answer), 0)
+              : new Observation(old.report(), old.misses() + 1);
+      observations.replace(entry.getKey(), next);
       changed |= !next.report().equals(old.report());
     }
     return changed;

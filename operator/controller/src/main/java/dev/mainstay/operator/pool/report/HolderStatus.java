@@ -111,7 +111,7 @@ public record HolderStatus(
                 String.join(", ", nodes.joining()),
                 String.join(", ", down),
                 String.join(" ", down));
-    return new ConditionResult(line.truth(), line.reason(), wait + line.message());
+    return new ConditionResult(line.status(), line.reason(), wait + line.message());
   }
 
   private static Optional<String> fault(PoolNodes nodes, IpAddress address) {

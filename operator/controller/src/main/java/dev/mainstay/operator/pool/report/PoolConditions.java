@@ -48,7 +48,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
         .put(ConditionType.AVAILABLE, available)
         .put(
             ConditionType.FAULT_TOLERANT,
-            available.truth() == ConditionStatus.TRUE ? faultTolerant() : available);
+            available.status() == ConditionStatus.TRUE ? faultTolerant() : available);
   }
 
   private Optional<Problem> held(PoolReason reason) {
@@ -141,8 +141,8 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
   }
 
   private ConditionResult available() {
-    return worst(holding -> holding.line().truth() == ConditionStatus.FALSE)
-        .or(() -> worst(holding -> holding.line().truth() == ConditionStatus.UNKNOWN))
+    return worst(holding -> holding.line().status() == ConditionStatus.FALSE)
+        .or(() -> worst(holding -> holding.line().status() == ConditionStatus.UNKNOWN))
         .orElse(
             new ConditionResult(
                 ConditionStatus.TRUE,
@@ -187,7 +187,7 @@ record PoolConditions(PoolState state, List<SpeakerStatus> speakers) {
         .map(
             holding ->
                 new ConditionResult(
-                    holding.line().truth(),
+                    holding.line().status(),
                     holding.line().reason(),
                     "Service %s: %s"
                         .formatted(

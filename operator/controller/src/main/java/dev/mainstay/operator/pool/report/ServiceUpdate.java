@@ -59,7 +59,7 @@ public record ServiceUpdate(
         .flatMap(address -> Stream.ofNullable(holdings.get(address)))
         .max(
             Comparator.<HolderStatus, Boolean>comparing(
-                    h -> h.line().truth() != ConditionStatus.TRUE)
+                    h -> h.line().status() != ConditionStatus.TRUE)
                 .thenComparing(h -> !h.isWhole()))
         .ifPresent(worst -> lines.put(ConditionType.ADDRESS_HELD, worst.line()));
     String reserved =
@@ -83,7 +83,7 @@ public record ServiceUpdate(
           boolean known = old.filter(c -> line.reason().text().equals(c.getReason())).isPresent();
           boolean given =
               line.reason() == PoolReason.ASSIGNED && !(known && addresses.equals(request.shown()));
-          if (given || (!known && line.truth() == ConditionStatus.FALSE)) {
+          if (given || (!known && line.status() == ConditionStatus.FALSE)) {
             news.add(line);
           }
         });
@@ -140,12 +140,12 @@ public record ServiceUpdate(
       Instant now) {
     return new ConditionBuilder()
         .withType(type.text())
-        .withStatus(line.truth().text())
+        .withStatus(line.status().text())
         .withReason(line.reason().text())
         .withMessage(line.message())
         .withObservedGeneration(service.getMetadata().getGeneration())
         .withLastTransitionTime(
-            old.filter(c -> line.truth().text().equals(c.getStatus()))
+            old.filter(c -> line.status().text().equals(c.getStatus()))
                 .map(Condition::getLastTransitionTime)
                 .orElse(Timestamps.format(now)))
         .build();

@@ -116,10 +116,11 @@ class HoldersTest {
   void nodeIsSoleHolderAsFarAsKernelsTell(
       String kernels, String answer, String reports, String sole) {
     // Given
-    var sight = new HolderObservation(Map.of(), Map.of(), Map.of(VIP, nodes(kernels)), Set.of());
+    var observation =
+        new HolderObservation(Map.of(), Map.of(), Map.of(VIP, nodes(kernels)), Set.of());
     var answers = Map.of(VIP, new AddressView("cp-" + answer, true, Instant.EPOCH, null));
     var holders =
-        new Holders(answers, sight, nodes(reports), List.of(), Set.of(), Set.of(), Map.of());
+        new Holders(answers, observation, nodes(reports), List.of(), Set.of(), Set.of(), Map.of());
 
     // Then
     assertThat(holders.soleNodes()).isEqualTo(nodes(sole));

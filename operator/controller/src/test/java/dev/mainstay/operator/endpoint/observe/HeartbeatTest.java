@@ -22,15 +22,15 @@ class HeartbeatTest {
    * which the answer arrived.
    */
   private static NodeObservation after(String answers) {
-    var sight = new NodeObservation("cp-1", null, null, 0);
+    var observation = new NodeObservation("cp-1", null, null, 0);
     Heartbeat agent = Heartbeat.NONE;
     for (String answer : answers.split(" ", -1)) {
       String time = answer.substring(0, 1);
       Instant at = T0.plusSeconds(Long.parseLong(answer.substring(1)));
       agent = agent.next(time.equals("-") ? null : time, at);
-      sight = sight.answered(REPORT, agent, at);
+      observation = observation.answered(REPORT, agent, at);
     }
-    return sight;
+    return observation;
   }
 
   @ParameterizedTest(name = "{0}: silent {1}")
@@ -51,11 +51,11 @@ class HeartbeatTest {
     Instant now = T0.plusSeconds(Long.parseLong(answers.substring(answers.lastIndexOf(' ') + 2)));
 
     // When
-    NodeObservation sight = after(answers);
+    NodeObservation observation = after(answers);
 
     // Then
-    assertThat(sight.fresh(now).isEmpty()).isEqualTo(silent);
-    assertThat(sight.failures() > 0).isEqualTo(silent);
+    assertThat(observation.fresh(now).isEmpty()).isEqualTo(silent);
+    assertThat(observation.failures() > 0).isEqualTo(silent);
   }
 
   @Test

@@ -20,10 +20,10 @@ class NodeObservationTest {
   void silentNodeStaysSilentWhenClockIsSetBack(int seconds, boolean fresh) {
     // Given
     var report = EndpointSamples.report("a");
-    var sight = new NodeObservation("a", report, SEEN, 600);
+    var observation = new NodeObservation("a", report, SEEN, 600);
 
     // Then
-    assertThat(sight.fresh(SEEN.plusSeconds(seconds)).isPresent()).isEqualTo(fresh);
+    assertThat(observation.fresh(SEEN.plusSeconds(seconds)).isPresent()).isEqualTo(fresh);
   }
 
   /** Its last report is still fresh then. */

@@ -40,7 +40,7 @@ class NodePollerTest {
   private static void await(NodePoller poller, Predicate<NodeObservation> expected)
       throws InterruptedException {
     Instant end = Instant.now().plus(Duration.ofSeconds(20));
-    while (!expected.test(poller.sight())) {
+    while (!expected.test(poller.observation())) {
       assertThat(Instant.now()).isBefore(end);
       Thread.sleep(20);
     }
@@ -58,7 +58,7 @@ class NodePollerTest {
 
       // Then
       await(poller, s -> s.failures() == 0 && s.report() != null);
-      assertThat(poller.sight().report().vrrp().getFirst().state()).isEqualTo("MASTER");
+      assertThat(poller.observation().report().vrrp().getFirst().state()).isEqualTo("MASTER");
     }
   }
 

@@ -52,7 +52,7 @@ class TokenWatchTest {
     Stream.of(rounds.split(", ", -1)).forEach(this::round);
 
     // Then
-    assertThat(watch.line().orElseThrow().truth()).isEqualTo(result);
+    assertThat(watch.line().orElseThrow().status()).isEqualTo(result);
     assertThat(watch.line().orElseThrow().message()).contains(message);
   }
 

@@ -81,7 +81,7 @@ class AnnouncementTest {
   }
 
   private static String text(ConditionResult line) {
-    return line.truth().text() + " " + line.reason().text();
+    return line.status().text() + " " + line.reason().text();
   }
 
   /** {@code states}: of the address on cp-1, cp-2 and so on. */

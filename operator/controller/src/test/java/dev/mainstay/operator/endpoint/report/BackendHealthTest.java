@@ -45,14 +45,14 @@ class BackendHealthTest {
           200 403 500, 200 403 500, FALSE,   SOME_DO_NOT_ANSWER,     1 of 3
           """)
   void refusedCheckIsToldFromFailingServer(
-      String a, String b, ConditionStatus truth, EndpointReason reason, String message) {
+      String a, String b, ConditionStatus conditionStatus, EndpointReason reason, String message) {
     // When
     ConditionResult line = health(report(a, b));
 
     // Then
     assertThat(line)
-        .extracting(ConditionResult::truth, ConditionResult::reason)
-        .containsExactly(truth, reason);
+        .extracting(ConditionResult::status, ConditionResult::reason)
+        .containsExactly(conditionStatus, reason);
     assertThat(line.message()).contains(message);
   }
 

@@ -25,7 +25,7 @@ class CertificateCoverageTest {
         ofKubeadm(Map.of("cp-1", names("192.0.2.100", "192.0.2.101", "10.96.0.1")));
 
     // Then
-    assertThat(line.truth()).isEqualTo(ConditionStatus.TRUE);
+    assertThat(line.status()).isEqualTo(ConditionStatus.TRUE);
     assertThat(line.message()).endsWith("; cp-2 does not answer.");
   }
 
@@ -37,7 +37,7 @@ class CertificateCoverageTest {
             Map.of("cp-1", names("192.0.2.100"), "cp-2", names("192.0.2.100", "192.0.2.101")));
 
     // Then
-    assertThat(line.truth()).isEqualTo(ConditionStatus.FALSE);
+    assertThat(line.status()).isEqualTo(ConditionStatus.FALSE);
     assertThat(line.message())
         .startsWith("The API server's certificate lacks virtual IP 192.0.2.101 on cp-1:")
         .contains("add 192.0.2.101 to apiServer.certSANs", "step 1 of docs/existing-cluster.md")
@@ -65,7 +65,7 @@ class CertificateCoverageTest {
 
   @Test
   void conditionIsUnknownWithoutHandshake() {
-    assertThat(ofKubeadm(Map.of()).truth()).isEqualTo(ConditionStatus.UNKNOWN);
+    assertThat(ofKubeadm(Map.of()).status()).isEqualTo(ConditionStatus.UNKNOWN);
   }
 
   private static Set<IpAddress> names(String... addresses) {

@@ -50,7 +50,7 @@ class ClaimsTest {
     var seen = agents.build();
 
     // Then
-    assertThat(BackendHealth.of(seen, seen.plan(), Duration.ZERO).truth())
+    assertThat(BackendHealth.of(seen, seen.plan(), Duration.ZERO).status())
         .isEqualTo(ConditionStatus.UNKNOWN);
     assertThat(FaultTolerance.of(seen, false).message()).doesNotContain("API server", "cp-1");
   }

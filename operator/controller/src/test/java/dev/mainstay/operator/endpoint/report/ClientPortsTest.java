@@ -54,7 +54,7 @@ class ClientPortsTest {
     ConditionResult line = ClientPorts.of("It answers.", List.of(VIP), Map.of(VIP, checks), was);
 
     // Then
-    assertThat(line.truth()).isEqualTo(available);
+    assertThat(line.status()).isEqualTo(available);
     assertThat(line.message()).contains(message);
   }
 }

@@ -42,7 +42,7 @@ class ClusterUseTest {
             ADDRESSES, 6443, 6443, List.of(new NamedServer("kube-system/kube-proxy", server)), DNS);
 
     // Then
-    assertThat(line.truth()).isEqualTo(uses ? ConditionStatus.TRUE : ConditionStatus.FALSE);
+    assertThat(line.status()).isEqualTo(uses ? ConditionStatus.TRUE : ConditionStatus.FALSE);
     assertThat(line.message()).contains("ConfigMap kube-system/kube-proxy");
     assertThat(line.message().contains("pod network")).isEqualTo(uses);
   }
@@ -53,7 +53,7 @@ class ClusterUseTest {
     ConditionResult line = ClusterUse.of(ADDRESSES, 6443, 6443, List.of(), DNS);
 
     // Then
-    assertThat(line.truth()).isEqualTo(ConditionStatus.UNKNOWN);
+    assertThat(line.status()).isEqualTo(ConditionStatus.UNKNOWN);
     assertThat(line.message()).contains("nothing was checked");
   }
 
@@ -63,7 +63,7 @@ class ClusterUseTest {
     var named = List.of(new NamedServer(NamedServer.KUBEADM, "192.0.2.100"));
 
     // Then
-    assertThat(ClusterUse.of(ADDRESSES, 8443, 6443, named, DNS).truth())
+    assertThat(ClusterUse.of(ADDRESSES, 8443, 6443, named, DNS).status())
         .isEqualTo(ConditionStatus.FALSE);
   }
 

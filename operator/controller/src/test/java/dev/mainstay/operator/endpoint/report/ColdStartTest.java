@@ -53,7 +53,7 @@ class ColdStartTest {
     ConditionResult line = line(server);
 
     // Then
-    assertThat(line.truth().text() + " " + line.reason().text()).isEqualTo(condition);
+    assertThat(line.status().text() + " " + line.reason().text()).isEqualTo(condition);
   }
 
   @Test

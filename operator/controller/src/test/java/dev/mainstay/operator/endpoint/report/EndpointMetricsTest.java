@@ -85,20 +85,21 @@ class EndpointMetricsTest {
   void holdersAreCountedFromFreshReports(String nodes, double holders) {
     // Given: V: the node has the address, o: it has another one, -: it has none, ?: it no longer
     // answers
-    Map<String, NodeObservation> sights = new HashMap<>();
+    Map<String, NodeObservation> observations = new HashMap<>();
     for (String node : nodes.isEmpty() ? new String[0] : nodes.split(" ", -1)) {
-      String name = "cp-" + (sights.size() + 1);
+      String name = "cp-" + (observations.size() + 1);
       String address = node.equals("o") ? "192.0.2.11" : "192.0.2.10";
       boolean present = !node.equals("-");
       var vrrp = new NodeReport.Vrrp(ip(address), "eth0", "MASTER", null, present);
       var report = EndpointSamples.report(name, vrrp);
       int failures = node.equals("?") ? 1 : 0;
-      sights.put(name, new NodeObservation(name, report, Instant.EPOCH, failures));
+      observations.put(name, new NodeObservation(name, report, Instant.EPOCH, failures));
     }
 
     // When
     double seen =
-        EndpointMetrics.holders(new EndpointView(Map.of(), sights, List.of()), ip("192.0.2.10"));
+        EndpointMetrics.holders(
+            new EndpointView(Map.of(), observations, List.of()), ip("192.0.2.10"));
 
     // Then
     assertThat(seen).isEqualTo(Double.valueOf(holders)); // boxed: NaN equals NaN

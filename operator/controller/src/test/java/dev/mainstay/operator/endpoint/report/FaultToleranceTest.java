@@ -60,10 +60,11 @@ class FaultToleranceTest {
   void addressSurvivesIfAnotherNodeCanHoldItAndReachesAnApiServer(
       String nodes, int lost, ConditionStatus survives) {
     // Given
-    Map<String, NodeObservation> sights = sights(nodes);
+    Map<String, NodeObservation> observations = sights(nodes);
 
     // When
-    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), "cp-" + lost, Set.of(), NOW);
+    var outlook =
+        FaultTolerance.ifLost("main", view(observations, ADDRESS), "cp-" + lost, Set.of(), NOW);
 
     // Then
     assertThat(outlook.survives()).isEqualTo(survives);
@@ -79,18 +80,18 @@ class FaultToleranceTest {
   void nodeIsNeededIfNoOtherRunsOneOfItsAddresses(String lost, ConditionStatus survives) {
     // Given
     IpAddress second = ip("198.51.100.100");
-    Map<String, NodeObservation> sights = sights("MASTER23 BACKUP23 BACKUP23");
-    sights.put("cp-2", sight("cp-2", "BACKUP23", ADDRESS, second));
+    Map<String, NodeObservation> observations = sights("MASTER23 BACKUP23 BACKUP23");
+    observations.put("cp-2", sight("cp-2", "BACKUP23", ADDRESS, second));
 
     // When
     ConditionStatus disruption =
-        FaultTolerance.ifLost("main", view(sights, ADDRESS, second), lost, Set.of(), NOW)
+        FaultTolerance.ifLost("main", view(observations, ADDRESS, second), lost, Set.of(), NOW)
             .survives();
-    ConditionResult condition = FaultTolerance.of(snapshot(sights, ADDRESS, second), false);
+    ConditionResult condition = FaultTolerance.of(snapshot(observations, ADDRESS, second), false);
 
     // Then
     assertThat(disruption).isEqualTo(survives);
-    assertThat(condition.truth()).isEqualTo(ConditionStatus.FALSE);
+    assertThat(condition.status()).isEqualTo(ConditionStatus.FALSE);
     assertThat(condition.message()).contains("a failure of cp-2 cannot be tolerated now");
   }
 
@@ -98,10 +99,11 @@ class FaultToleranceTest {
   @CsvSource({"cp-1, FALSE", "cp-2, TRUE"})
   void cordonedNodeIsNoSuccessor(String lost, ConditionStatus survives) {
     // Given
-    Map<String, NodeObservation> sights = sights("MASTER22 BACKUP22");
+    Map<String, NodeObservation> observations = sights("MASTER22 BACKUP22");
 
     // When
-    var outlook = FaultTolerance.ifLost("main", view(sights, ADDRESS), lost, Set.of("cp-2"), NOW);
+    var outlook =
+        FaultTolerance.ifLost("main", view(observations, ADDRESS), lost, Set.of("cp-2"), NOW);
 
     // Then
     assertThat(outlook.survives()).isEqualTo(survives);
@@ -112,17 +114,17 @@ class FaultToleranceTest {
   void addressThatNoNodeRunsKeepsNoNodeFromFailing() {
     // Given
     IpAddress refused = ip("203.0.113.100");
-    Map<String, NodeObservation> sights = sights("BACKUP23 BACKUP23 BACKUP23");
+    Map<String, NodeObservation> observations = sights("BACKUP23 BACKUP23 BACKUP23");
 
     // When
     ConditionStatus disruption =
-        FaultTolerance.ifLost("main", view(sights, ADDRESS, refused), "cp-1", Set.of(), NOW)
+        FaultTolerance.ifLost("main", view(observations, ADDRESS, refused), "cp-1", Set.of(), NOW)
             .survives();
-    ConditionResult condition = FaultTolerance.of(snapshot(sights, ADDRESS, refused), false);
+    ConditionResult condition = FaultTolerance.of(snapshot(observations, ADDRESS, refused), false);
 
     // Then
     assertThat(disruption).isEqualTo(ConditionStatus.TRUE);
-    assertThat(condition.truth()).isEqualTo(ConditionStatus.TRUE);
+    assertThat(condition.status()).isEqualTo(ConditionStatus.TRUE);
   }
 
   @Test
@@ -161,18 +163,20 @@ class FaultToleranceTest {
             List.of(),
             true,
             new NodeReport.Kubelet(""));
-    Map<String, NodeObservation> sights = sights("silent silent");
-    sights.put("cp-1", new NodeObservation("cp-1", report, NOW, 0));
+    Map<String, NodeObservation> observations = sights("silent silent");
+    observations.put("cp-1", new NodeObservation("cp-1", report, NOW, 0));
 
     // Then
-    assertThat(FaultTolerance.doesWithout("main", view(sights, ADDRESS), "cp-2", Set.of(), NOW))
+    assertThat(
+            FaultTolerance.doesWithout("main", view(observations, ADDRESS), "cp-2", Set.of(), NOW))
         .isEqualTo(spare);
   }
 
-  private static EndpointView view(Map<String, NodeObservation> sights, IpAddress... addresses) {
+  private static EndpointView view(
+      Map<String, NodeObservation> observations, IpAddress... addresses) {
     Map<IpAddress, AddressView> seen = new HashMap<>();
     Stream.of(addresses).forEach(a -> seen.put(a, new AddressView(null, false, null, null)));
-    return new EndpointView(seen, sights, List.of());
+    return new EndpointView(seen, observations, List.of());
   }
 
   @ParameterizedTest
@@ -191,7 +195,9 @@ class FaultToleranceTest {
       String nodes, String server, String says, String saysNot) {
     // Given
     var builder = new SnapshotBuilder(Specs.of("virtualIPs: [{address: 192.0.2.100}]"));
-    sights(nodes).forEach((node, sight) -> builder.node(node, ip("192.0.2.1"), false).sight(sight));
+    sights(nodes)
+        .forEach(
+            (node, observation) -> builder.node(node, ip("192.0.2.1"), false).sight(observation));
     builder.otherNode("cp-9", "192.0.2.9").apiServer(server);
 
     // When
@@ -204,21 +210,22 @@ class FaultToleranceTest {
   }
 
   private static EndpointFacts snapshot(
-      Map<String, NodeObservation> sights, IpAddress... addresses) {
+      Map<String, NodeObservation> observations, IpAddress... addresses) {
     String virtualIps =
         Stream.of(addresses).map("{address: %s}"::formatted).collect(Collectors.joining(", "));
     var builder = new SnapshotBuilder(Specs.of("virtualIPs: [" + virtualIps + "]"));
-    sights.forEach((node, sight) -> builder.node(node, ip("192.0.2.1"), false).sight(sight));
+    observations.forEach(
+        (node, observation) -> builder.node(node, ip("192.0.2.1"), false).sight(observation));
     return builder.build();
   }
 
   private static Map<String, NodeObservation> sights(String nodes) {
-    Map<String, NodeObservation> sights = new HashMap<>();
+    Map<String, NodeObservation> observations = new HashMap<>();
     for (String text : nodes.split(" ", -1)) {
-      String node = "cp-" + (sights.size() + 1);
-      sights.put(node, sight(node, text, ADDRESS));
+      String node = "cp-" + (observations.size() + 1);
+      observations.put(node, sight(node, text, ADDRESS));
     }
-    return sights;
+    return observations;
   }
 
   private static NodeObservation sight(String node, String text, IpAddress... addresses) {

@@ -53,7 +53,7 @@ class Ipv6ConditionsTest {
             .append(Warnings.suffix(EndpointWarnings.of(seen, seen.plan())));
 
     // Then
-    assertThat(line.truth()).isEqualTo(tolerant);
+    assertThat(line.status()).isEqualTo(tolerant);
     assertThat(line.message()).contains(message);
   }
 
@@ -70,7 +70,7 @@ class Ipv6ConditionsTest {
             Map.of());
 
     // Then
-    assertThat(line.truth()).isEqualTo(ConditionStatus.TRUE);
+    assertThat(line.status()).isEqualTo(ConditionStatus.TRUE);
   }
 
   private static NodeReport report(int i, boolean lost) {

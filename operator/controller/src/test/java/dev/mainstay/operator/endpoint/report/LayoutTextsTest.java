@@ -46,7 +46,7 @@ class LayoutTextsTest {
     EndpointFacts seen = cluster.layout(layout).node("cp-1", ip("192.0.2.11"), false).build();
 
     // Then
-    assertThat(ColdStart.of(seen).truth()).isEqualTo(ConditionStatus.UNKNOWN);
+    assertThat(ColdStart.of(seen).status()).isEqualTo(ConditionStatus.UNKNOWN);
     assertThat(ColdStart.of(seen).message()).contains(cause);
   }
 
@@ -55,7 +55,7 @@ class LayoutTextsTest {
     var labels = Map.of(Labels.ETCD, "true");
     var server = new Node("cp-1", labels, List.of(), List.of(), List.of(), false, true, false);
 
-    assertThat(ColdStart.ofRancher(List.of(server)).truth()).isEqualTo(ConditionStatus.TRUE);
+    assertThat(ColdStart.ofRancher(List.of(server)).status()).isEqualTo(ConditionStatus.TRUE);
   }
 
   @ParameterizedTest

@@ -55,7 +55,7 @@ final class ObservedCluster {
   private static final String LB = "haproxy.cfg";
   private static final String LB_HASH = ConfigHash.of(LB);
 
-  private final Map<String, NodeObservation> sights = new TreeMap<>();
+  private final Map<String, NodeObservation> observations = new TreeMap<>();
   private final List<String> holders = new ArrayList<>();
   private Instant downSince;
   private PortCheck.Result clientPort = PortCheck.Result.OPEN;
@@ -75,13 +75,13 @@ final class ObservedCluster {
 
   ObservedCluster(int nodes) {
     for (int i = 1; i <= nodes; i++) {
-      sights.put("cp-" + i, null);
+      observations.put("cp-" + i, null);
     }
-    sights.replaceAll((node, none) -> sight(node, false));
+    observations.replaceAll((node, none) -> sight(node, false));
   }
 
   private NodeObservation sight(String node, boolean holds) {
-    int up = sights.size() - down.size();
+    int up = observations.size() - down.size();
     var report =
         new NodeReport(
             node,
@@ -106,7 +106,7 @@ final class ObservedCluster {
 
   ObservedCluster holder(String node) {
     holders.add(node);
-    sights.put(node, sight(node, true));
+    observations.put(node, sight(node, true));
     return this;
   }
 
@@ -128,29 +128,30 @@ final class ObservedCluster {
 
   ObservedCluster holderWith(String node, ConnectionLoad load) {
     holder(node);
-    sights.put(
+    observations.put(
         node,
-        new NodeObservation(node, sights.get(node).report().withConnectionLoad(load), NOW, 0));
+        new NodeObservation(
+            node, observations.get(node).report().withConnectionLoad(load), NOW, 0));
     return this;
   }
 
   ObservedCluster silent(String node) {
-    NodeObservation s = sights.get(node);
-    sights.put(node, new NodeObservation(node, s.report(), NOW.minusSeconds(2), 2));
+    NodeObservation s = observations.get(node);
+    observations.put(node, new NodeObservation(node, s.report(), NOW.minusSeconds(2), 2));
     return this;
   }
 
   ObservedCluster dead(String node) {
-    NodeObservation s = sights.get(node);
-    sights.put(node, new NodeObservation(node, s.report(), NOW.minusSeconds(60), 50));
+    NodeObservation s = observations.get(node);
+    observations.put(node, new NodeObservation(node, s.report(), NOW.minusSeconds(60), 50));
     return this;
   }
 
   /** The node reports, but cannot take over. */
   ObservedCluster faulty(String node) {
-    NodeReport r = sights.get(node).report();
+    NodeReport r = observations.get(node).report();
     var fault = new Vrrp(VIP, "eth0", "FAULT", null, false);
-    sights.put(
+    observations.put(
         node,
         new NodeObservation(
             node,
@@ -172,14 +173,14 @@ final class ObservedCluster {
   ObservedCluster says(String reporter, String node, String evidence) {
     var failure =
         new PartialFailure(ip("192.0.2.1" + node.charAt(3)), reporter.equals(node), evidence);
-    NodeReport report = sights.get(reporter).report().withPartialFailures(List.of(failure));
-    sights.put(reporter, new NodeObservation(reporter, report, NOW, 0));
+    NodeReport report = observations.get(reporter).report().withPartialFailures(List.of(failure));
+    observations.put(reporter, new NodeObservation(reporter, report, NOW, 0));
     return this;
   }
 
   ObservedCluster listens(String node, int port) {
     listening = List.of(port);
-    sights.put(node, sight(node, false));
+    observations.put(node, sight(node, false));
     listening = List.of();
     return this;
   }
@@ -187,19 +188,22 @@ final class ObservedCluster {
   /** The node accepts none of the reporter's handshakes. */
   ObservedCluster blocked(String reporter, String node) {
     NodeReport report =
-        sights.get(reporter).report().withBlockedPeers(List.of(ip("192.0.2.1" + node.charAt(3))));
-    sights.put(reporter, new NodeObservation(reporter, report, NOW, 0));
+        observations
+            .get(reporter)
+            .report()
+            .withBlockedPeers(List.of(ip("192.0.2.1" + node.charAt(3))));
+    observations.put(reporter, new NodeObservation(reporter, report, NOW, 0));
     return this;
   }
 
   ObservedCluster neverReported(String node) {
-    sights.put(node, new NodeObservation(node, null, null, 5));
+    observations.put(node, new NodeObservation(node, null, null, 5));
     return this;
   }
 
   /** What a replica sees that gets this answer on the virtual IP. */
   EndpointView view(AddressView answer) {
-    return new EndpointView(Map.of(VIP, answer), sights, List.of());
+    return new EndpointView(Map.of(VIP, answer), observations, List.of());
   }
 
   ObservedCluster clientPort(PortCheck.Result found) {
@@ -209,13 +213,13 @@ final class ObservedCluster {
 
   ObservedCluster kubeletsUse(String server) {
     kubeletServer = server;
-    sights.replaceAll((node, s) -> sight(node, false));
+    observations.replaceAll((node, s) -> sight(node, false));
     return this;
   }
 
   ObservedCluster trackFiles(String problem) {
     trackFiles = problem;
-    sights.replaceAll((node, s) -> sight(node, false));
+    observations.replaceAll((node, s) -> sight(node, false));
     return this;
   }
 
@@ -257,7 +261,7 @@ final class ObservedCluster {
 
   ObservedCluster checkCodes(Map<String, Integer> codes) {
     checkCodes = codes;
-    sights.replaceAll((node, s) -> sight(node, false));
+    observations.replaceAll((node, s) -> sight(node, false));
     return this;
   }
 
@@ -269,7 +273,7 @@ final class ObservedCluster {
   /** No load balancer reaches the API servers of these nodes. */
   ObservedCluster apiDown(List<String> nodes) {
     down = nodes;
-    sights.replaceAll((node, s) -> sight(node, false));
+    observations.replaceAll((node, s) -> sight(node, false));
     return this;
   }
 
@@ -284,10 +288,10 @@ final class ObservedCluster {
     Map<String, String> keepalived = new HashMap<>();
     Map<String, Set<IpAddress>> certificates = new HashMap<>();
     List<CertificateDate> dates = new ArrayList<>();
-    sights.forEach(
-        (node, sight) -> {
+    observations.forEach(
+        (node, observation) -> {
           String address = "192.0.2.1" + node.charAt(3);
-          snapshot.node(node, ip(address), false).sight(sight);
+          snapshot.node(node, ip(address), false).sight(observation);
           backends.add(new Backend(node, ip(address), 6443));
           candidates.add(new Candidate(node, "eth0", ip(address), 254 - candidates.size(), false));
           keepalived.put(node, wanted);
