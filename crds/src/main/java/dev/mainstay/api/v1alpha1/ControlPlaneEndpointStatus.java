@@ -46,7 +46,7 @@ public record ControlPlaneEndpointStatus(
         @Nullable FailoverStatus failover,
     @JsonPropertyDescription("Status of switchovers (planned moves).")
         @Nullable SwitchoverStatus switchover,
-    @Size(max = 16) @JsonPropertyDescription("Conditions of the endpoint. See docs/conditions.md.")
+    @Size(max = 32) @JsonPropertyDescription("Conditions of the endpoint. See docs/conditions.md.")
         @Nullable List<Condition> conditions,
     @JsonPropertyDescription("The observation that this status is based on.") @Nullable Probe probe,
     @Size(max = 16)

@@ -156,7 +156,8 @@ class BackupFaultsE2E {
           .contains("requested=true", "kubernetes-version=v1.");
       JsonNode current = backupCurrent();
       assertThat(current.path("reason").asText()).isEqualTo("HistoryShortened");
-      assertThat(current.path("message").asText()).contains(next.node(), "backup.hostPath");
+      assertThat(mainstay.etcd().at("/status/warnings").toString())
+          .contains(next.node(), "backup.hostPath");
     } finally {
       onAll("umount -l %1$s; rm -r %1$s; mv -T %1$s.disk %1$s".formatted(FOLDER));
     }

@@ -66,7 +66,8 @@ class EtcdOrphanE2E {
     assertThat(Conditions.find(status, "MembersHealthy").path("status").asText())
         .isEqualTo("False");
     String command = status.at(REMOVE + "/command").asText();
-    assertThat(Conditions.find(status, "Ready").path("message").asText()).contains(command);
+    assertThat(status.path("warnings").findValuesAsText("message"))
+        .anyMatch(text -> text.contains(command));
     System.out.println("orphan: " + command);
     cluster.exec(cluster.liveControlPlaneNode(), "bash", "-c", command).orThrow(command);
     mainstay.awaitEtcd("two voters", LONG, s -> s.at("/quorum/votingMembers").asInt() == 2);

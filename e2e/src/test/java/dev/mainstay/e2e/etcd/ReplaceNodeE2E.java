@@ -3,7 +3,6 @@ package dev.mainstay.e2e.etcd;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
@@ -155,8 +154,7 @@ class ReplaceNodeE2E {
   }
 
   private static void awaitWarning(String text) {
-    mainstay.awaitEtcd(
-        text, LONG, s -> Conditions.find(s, "Ready").path("message").asText().contains(text));
+    mainstay.awaitEtcd(text, LONG, s -> s.path("warnings").toString().contains(text));
     System.out.println(follow("Read what happens to the member"));
   }
 

@@ -12,7 +12,6 @@ import dev.mainstay.operator.etcd.report.History;
 import dev.mainstay.operator.etcd.report.Protection;
 import dev.mainstay.operator.etcd.step.FeaturePlan;
 import dev.mainstay.operator.kube.EventRecorder;
-import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
@@ -23,14 +22,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The status that one reconcile writes, and the steps that follow it. */
 record Plan(EtcdTopologyStatus status, List<FeaturePlan<?>> steps) {
-  /** {@code others}: warnings that are already in the message of another condition than Ready. */
+  /** {@code others}: warnings whose Events are recorded elsewhere. */
   static Plan of(EtcdTopologyStatus status, List<FeaturePlan<?>> steps, List<Warning> others) {
-    String suffix = Warnings.suffix(warnings(steps).toList());
     return new Plan(
-        status
-            .withBackup(
-                status.backup(), Warnings.append(status.conditions(), ConditionType.READY, suffix))
-            .withWarnings(Warnings.listed(Stream.concat(warnings(steps), others.stream()))),
+        status.withWarnings(Warnings.listed(Stream.concat(warnings(steps), others.stream()))),
         steps);
   }
 

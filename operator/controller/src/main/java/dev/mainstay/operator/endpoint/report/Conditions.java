@@ -17,16 +17,13 @@ import static dev.mainstay.operator.status.ConditionType.SERVICE_USES_ENDPOINT;
 import static dev.mainstay.operator.status.ConditionType.STALLED;
 import static dev.mainstay.operator.status.ConditionType.TOKENS_ACCEPTED;
 
-import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.HolderViews;
 import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
-import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
-import dev.mainstay.operator.status.CertificateDates;
 import dev.mainstay.operator.status.CertificateReport;
 import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
@@ -34,39 +31,71 @@ import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.TokenAnswer;
-import dev.mainstay.operator.status.Warnings;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The conditions of a ControlPlaneEndpoint. Every reconcile sets all of them. */
 final class Conditions {
-  /** All conditions. The resource always has each of them. Released CRDs allow no more than 16. */
-  static final List<ConditionType> TYPES =
+  private static final List<Check> CHECKS =
       List.of(
-          READY,
-          RECONCILING,
-          STALLED,
-          AVAILABLE,
-          FAULT_TOLERANT,
-          HOLDER_UNIQUE,
-          BACKENDS_HEALTHY,
-          COMPONENTS_HEALTHY,
-          TOKENS_ACCEPTED,
-          CONFIGURATION_APPLIED,
-          COLD_START_SAFE,
-          CERTIFICATE_COVERS_ENDPOINT,
-          CERTIFICATES_VALID,
-          CLUSTER_USES_ENDPOINT,
-          SERVICE_USES_ENDPOINT,
-          PAUSED);
+          new Check(AVAILABLE, Conditions::available),
+          new Check(FAULT_TOLERANT, in -> faultTolerant(in.facts())),
+          new Check(
+              HOLDER_UNIQUE, in -> holderUnique(in.facts(), in.outcome().plan(), in.doubts())),
+          new Check(
+              BACKENDS_HEALTHY,
+              in -> BackendHealth.of(in.facts(), in.outcome().plan(), in.doubts().forbidden())),
+          new Check(COMPONENTS_HEALTHY, in -> in.facts().findings().components().line()),
+          new Check(
+              TOKENS_ACCEPTED,
+              in -> in.facts().findings().tokens().orElse(TokenAnswer.NOT_COMPARED),
+              facts -> facts.findings().tokens().isPresent()),
+          new Check(CONFIGURATION_APPLIED, in -> configurationApplied(in.facts(), in.outcome())),
+          new Check(COLD_START_SAFE, in -> ColdStart.of(in.facts())),
+          new Check(
+              CERTIFICATE_COVERS_ENDPOINT,
+              in -> certificateCoverage(in.facts()),
+              facts -> !facts.findings().certificates().isEmpty()),
+          new Check(
+              CERTIFICATES_VALID,
+              in -> certificatesValid(in.facts()),
+              facts -> !facts.findings().dates().pending()),
+          new Check(CLUSTER_USES_ENDPOINT, in -> clusterUse(in.facts(), in.outcome().plan())),
+          new Check(SERVICE_USES_ENDPOINT, in -> in.outcome().service().line()),
+          new Check(PAUSED, in -> paused(in.facts())));
+
+  /** The resource always has each of them. The CRD of the last release allows no more than 16. */
+  static final List<ConditionType> TYPES =
+      Stream.concat(Stream.of(READY, RECONCILING, STALLED), CHECKS.stream().map(Check::type))
+          .toList();
+
+  /**
+   * How one condition is found. {@link Progress} has the three that sum these up.
+   *
+   * @param observed false while a new leader has not looked yet, so that the last result stays
+   */
+  private record Check(
+      ConditionType type,
+      Function<Input, ConditionResult> result,
+      Predicate<EndpointFacts> observed) {
+    Check(ConditionType type, Function<Input, ConditionResult> result) {
+      this(type, result, _ -> true);
+    }
+  }
+
+  private record Input(EndpointFacts facts, Outcome outcome, Doubts doubts) {}
 
   private Conditions() {}
 
@@ -81,95 +110,73 @@ final class Conditions {
    */
   record Doubts(Duration holder, Duration unanswered, Duration oneSided, Duration forbidden) {}
 
-  static void put(
-      ConditionSet set,
-      EndpointFacts facts,
-      Outcome outcome,
-      Doubts doubts,
-      List<Warning> warnings) {
-    EndpointPlan plan = outcome.plan();
-    // Released messages end with these warnings. A new one is only listed.
-    String lost = Warnings.suffix(warnings, EndpointReason.SOURCE_ADDRESS_LOST);
-    String blocked = Warnings.suffix(warnings, EndpointReason.HANDSHAKES_BLOCKED);
-    String unread = Warnings.suffix(warnings, EndpointReason.TRACK_FILES_UNREAD);
-    boolean routed = facts.spec().routed();
+  static void put(ConditionSet set, EndpointFacts facts, Outcome outcome, Doubts doubts) {
+    var input = new Input(facts, outcome, doubts);
+    Map<ConditionType, ConditionResult> results = new EnumMap<>(ConditionType.class);
+    for (Check check : CHECKS) {
+      if (check.observed().test(facts) || !set.knows(check.type())) {
+        results.put(check.type(), check.result().apply(input));
+      }
+    }
+    results.forEach(set::put);
+    Progress.put(set, facts, outcome.pending(), Progress.Others.of(results));
+  }
+
+  private static ConditionResult available(Input in) {
+    EndpointFacts facts = in.facts();
+    EndpointPlan plan = in.outcome().plan();
     ConditionResult answering =
-        routed ? Announcement.available(facts) : available(facts, plan, doubts);
-    ConditionResult available =
+        facts.spec().routed() ? Announcement.available(facts) : answering(facts, plan, in.doubts());
+    ConditionResult open =
         answering.status() == ConditionStatus.TRUE
             ? ClientPorts.of(
                 answering.message(),
                 plan.instances().stream().map(VrrpPlan.Instance::address).toList(),
                 facts.holders().ports(),
                 was(facts, AVAILABLE))
-            : answering.append(lost);
-    var limits =
-        new ConnectionLimits(facts.reports(), facts.spec().loadBalancer().maxConnections());
-    available = limits.available(available);
-    PartialFailures broken = facts.partialFailures();
-    put(
-        set,
-        AVAILABLE,
-        available.status() == ConditionStatus.TRUE
-            ? available
-            : BrokenNodes.mention(available, broken));
-    ConditionResult tolerant = FaultTolerance.of(facts, was(facts, FAULT_TOLERANT)).append(lost);
-    tolerant =
-        tolerant.status() == ConditionStatus.TRUE
-            ? BrokenNodes.mention(tolerant, broken)
-            : BrokenNodes.fail(tolerant, broken);
-    put(set, FAULT_TOLERANT, limits.faultTolerant(tolerant.append(blocked)).append(unread));
-    ConditionResult unique =
-        routed ? Announcement.everywhere(facts) : holderUnique(facts, plan, doubts);
-    put(set, HOLDER_UNIQUE, unique);
-    put(set, BACKENDS_HEALTHY, BackendHealth.of(facts, plan, doubts.forbidden()));
-    put(set, COMPONENTS_HEALTHY, facts.findings().components().line());
-    ConditionResult applied = configurationApplied(facts, outcome);
-    put(set, CONFIGURATION_APPLIED, applied);
-    ConditionResult coldStart = ColdStart.of(facts);
-    put(set, COLD_START_SAFE, coldStart);
-    // A new leader has seen no certificate yet. What the last leader saw stays until it has.
-    if (!facts.findings().certificates().isEmpty() || !set.knows(CERTIFICATE_COVERS_ENDPOINT)) {
-      put(
-          set,
-          CERTIFICATE_COVERS_ENDPOINT,
-          CertificateCoverage.of(
-              facts.addresses(),
-              facts.nodes().keySet(),
-              facts.findings().certificates(),
-              facts.cluster().layout()));
-    }
-    Optional<ConditionResult> tokens = facts.findings().tokens();
-    if (tokens.isPresent() || !set.knows(TOKENS_ACCEPTED)) {
-      put(set, TOKENS_ACCEPTED, tokens.orElse(TokenAnswer.NOT_COMPARED));
-    }
-    CertificateDates dates = facts.findings().dates();
-    if (!dates.pending() || !set.knows(CERTIFICATES_VALID)) {
-      put(
-          set,
-          CERTIFICATES_VALID,
-          new CertificateReport(dates, facts.cluster().layout(), facts.now()).line());
-    }
-    put(
-        set,
-        CLUSTER_USES_ENDPOINT,
-        ClusterUse.of(
-            facts.addresses(),
-            plan.port(),
-            facts.cluster().apiPort(),
-            facts.cluster().servers(),
-            facts.findings().resolved()));
-    put(set, SERVICE_USES_ENDPOINT, outcome.service().line());
-    put(set, PAUSED, paused(facts));
-    Progress.put(
-        set, facts, outcome.pending(), new Progress.Others(available, unique, applied, coldStart));
+            : answering;
+    ConditionResult available = limits(facts).available(open);
+    return available.status() == ConditionStatus.TRUE
+        ? available
+        : BrokenNodes.mention(available, facts.partialFailures());
   }
 
-  private static void put(ConditionSet set, ConditionType type, ConditionResult line) {
-    set.put(type, line.status(), line.reason(), line.message());
+  private static ConditionResult faultTolerant(EndpointFacts facts) {
+    ConditionResult tolerant = FaultTolerance.of(facts, was(facts, FAULT_TOLERANT));
+    return limits(facts)
+        .faultTolerant(
+            tolerant.status() == ConditionStatus.TRUE
+                ? BrokenNodes.mention(tolerant, facts.partialFailures())
+                : BrokenNodes.fail(tolerant, facts.partialFailures()));
   }
 
-  private static ConditionResult available(EndpointFacts facts, EndpointPlan plan, Doubts doubts) {
+  private static ConnectionLimits limits(EndpointFacts facts) {
+    return new ConnectionLimits(facts.reports(), facts.spec().loadBalancer().maxConnections());
+  }
+
+  private static ConditionResult certificateCoverage(EndpointFacts facts) {
+    return CertificateCoverage.of(
+        facts.addresses(),
+        facts.nodes().keySet(),
+        facts.findings().certificates(),
+        facts.cluster().layout());
+  }
+
+  private static ConditionResult certificatesValid(EndpointFacts facts) {
+    return new CertificateReport(facts.findings().dates(), facts.cluster().layout(), facts.now())
+        .line();
+  }
+
+  private static ConditionResult clusterUse(EndpointFacts facts, EndpointPlan plan) {
+    return ClusterUse.of(
+        facts.addresses(),
+        plan.port(),
+        facts.cluster().apiPort(),
+        facts.cluster().servers(),
+        facts.findings().resolved());
+  }
+
+  private static ConditionResult answering(EndpointFacts facts, EndpointPlan plan, Doubts doubts) {
     Map<IpAddress, AddressView> answers = facts.holders().answers();
     // A replica on a node without IPv6 relies on what the others see of these addresses.
     List<HolderViews> unprobed =
@@ -240,6 +247,9 @@ final class Conditions {
 
   private static ConditionResult holderUnique(
       EndpointFacts facts, EndpointPlan plan, Doubts doubts) {
+    if (facts.spec().routed()) {
+      return Announcement.everywhere(facts);
+    }
     if (plan.instances().isEmpty() || facts.reports().isEmpty()) {
       return ConditionResult.unknown(ConditionResult.NO_REPORTS);
     }

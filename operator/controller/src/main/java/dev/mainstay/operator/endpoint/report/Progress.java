@@ -1,5 +1,7 @@
 package dev.mainstay.operator.endpoint.report;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.status.ConditionResult;
@@ -8,6 +10,7 @@ import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.RolloutStep;
+import java.util.Map;
 import java.util.Set;
 
 /** The conditions Ready, Reconciling and Stalled, which sum up the others. Pure. */
@@ -29,7 +32,15 @@ final class Progress {
       ConditionResult available,
       ConditionResult unique,
       ConditionResult applied,
-      ConditionResult coldStart) {}
+      ConditionResult coldStart) {
+    static Others of(Map<ConditionType, ConditionResult> all) {
+      return new Others(
+          requireNonNull(all.get(ConditionType.AVAILABLE)),
+          requireNonNull(all.get(ConditionType.HOLDER_UNIQUE)),
+          requireNonNull(all.get(ConditionType.CONFIGURATION_APPLIED)),
+          requireNonNull(all.get(ConditionType.COLD_START_SAFE)));
+    }
+  }
 
   static void put(ConditionSet set, EndpointFacts facts, RolloutStep step, Others others) {
     ConditionResult ready =

@@ -64,7 +64,7 @@ final class StatusFactory {
             facts.generation(),
             Clock.fixed(facts.now(), ZoneOffset.UTC));
     List<Warning> warnings = EndpointWarnings.of(facts, plan);
-    Conditions.put(conditions, facts, outcome, doubts, warnings);
+    Conditions.put(conditions, facts, outcome, doubts);
     var slot = new PortSlot(plan.slot());
     IpAddress first = plan.instances().isEmpty() ? null : plan.instances().getFirst().address();
     return new ControlPlaneEndpointStatus(

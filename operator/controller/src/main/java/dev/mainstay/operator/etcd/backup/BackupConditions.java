@@ -9,7 +9,6 @@ import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.Warning;
 import dev.mainstay.operator.status.ConditionResult;
-import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.Excerpt;
@@ -81,15 +80,10 @@ public record BackupConditions(
 
   /** The messages have no ages, so that they stay the same while nothing happens. */
   public static BackupConditions of(BackupPlanner plan) {
-    List<Warning> warnings = warnings(plan);
-    String ofCurrent =
-        Warnings.suffix(warnings, EtcdReason.BACKUP_UNREACHABLE, EtcdReason.HISTORY_SHORTENED);
-    String ofRestorable =
-        Warnings.suffix(warnings, EtcdReason.BACKUP_UNREACHABLE, EtcdReason.KEYS_CHANGED);
     return new BackupConditions(
-        append(current(plan), ofCurrent + plan.extra().note(plan.now())),
-        append(restorable(plan.status(), plan.now()), ofRestorable),
-        warnings);
+        current(plan).append(plan.extra().note(plan.now())),
+        restorable(plan.status(), plan.now()),
+        warnings(plan));
   }
 
   private static List<Warning> warnings(BackupPlanner plan) {
@@ -110,11 +104,6 @@ public record BackupConditions(
     }
     warnings.addAll(OldData.warnings(plan.status(), plan.now()));
     return warnings;
-  }
-
-  private static ConditionResult append(ConditionResult line, String notes) {
-    String start = Excerpt.cut(line.message(), ConditionSet.MAX_MESSAGE - notes.length());
-    return new ConditionResult(line.status(), line.reason(), start + notes);
   }
 
   private static Warning unreachable(BackupPlanner plan, Backup last) {

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.etcd.repair;
 
+import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.RepairStatus.Repair;
@@ -10,14 +11,17 @@ import dev.mainstay.operator.etcd.quorum.Assessment;
 import dev.mainstay.operator.etcd.quorum.Disks;
 import dev.mainstay.operator.etcd.quorum.MemberResult;
 import dev.mainstay.operator.etcd.safety.EtcdFacts;
+import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
+import dev.mainstay.operator.status.Excerpt;
 import dev.mainstay.operator.status.Timestamps;
 import dev.mainstay.operator.status.Warnings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What to say and do about the member with a slow disk, if there is one. Every replica has the
@@ -33,9 +37,23 @@ public record SlowMember(EtcdFacts seen, RepairMemory memory) {
     return leads()
         ? status.withBackup(
             status.backup(),
-            Warnings.append(
-                status.conditions(), ConditionType.PERFORMANCE_HEALTHY, " " + command()))
+            Stream.ofNullable(status.conditions())
+                .flatMap(List::stream)
+                .map(this::withCommand)
+                .toList())
         : status;
+  }
+
+  private Condition withCommand(Condition c) {
+    return c.type().equals(ConditionType.PERFORMANCE_HEALTHY.text())
+        ? new Condition(
+            c.type(),
+            c.status(),
+            c.reason(),
+            Excerpt.cut(c.message() + " " + command(), ConditionSet.MAX_MESSAGE),
+            c.observedGeneration(),
+            c.lastTransitionTime())
+        : c;
   }
 
   Optional<Warning> warning(RepairFacts facts) {

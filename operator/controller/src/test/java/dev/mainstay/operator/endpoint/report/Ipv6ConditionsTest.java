@@ -13,7 +13,6 @@ import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionStatus;
-import dev.mainstay.operator.status.Warnings;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.List;
 import java.util.Map;
@@ -48,13 +47,11 @@ class Ipv6ConditionsTest {
     EndpointFacts seen = builder.build();
 
     // When
-    ConditionResult line =
-        FaultTolerance.of(seen, false)
-            .append(Warnings.suffix(EndpointWarnings.of(seen, seen.plan())));
+    ConditionResult line = FaultTolerance.of(seen, false);
 
     // Then
     assertThat(line.status()).isEqualTo(tolerant);
-    assertThat(line.message()).contains(message);
+    assertThat(line.message() + EndpointWarnings.of(seen, seen.plan())).contains(message);
   }
 
   @ParameterizedTest
