@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ExtraBackup(@Nullable String lastTime, List<String> released) {
   private static final Duration GAP = Duration.ofHours(1);
-  private static final String NOTE = " An extra backup began at %s, because a node was down.";
 
   /** {@code written}: the resource's status. {@code guard}: null without the drain guard. */
   public static ExtraBackup of(@Nullable EtcdTopologyStatus written, @Nullable GuardStatus guard) {
@@ -55,6 +54,8 @@ public record ExtraBackup(@Nullable String lastTime, List<String> released) {
 
   /** The end of the message of BackupCurrent. */
   String note(Instant now) {
-    return Times.passed(lastTime, GAP, now) ? "" : NOTE.formatted(lastTime);
+    return Times.passed(lastTime, GAP, now)
+        ? ""
+        : " An extra backup began at %s, because a node was down.".formatted(lastTime);
   }
 }

@@ -288,7 +288,7 @@ public record NodeReport(
   private NodeReport withServers(
       List<Vrrp> instances,
       Map<String, LoadBalancer> twins,
-      @Nullable List<String> drainedNodes,
+      List<String> drainedNodes,
       @Nullable ConnectionLoad load,
       Map<IpAddress, Boolean> vacancies) {
     return new NodeReport(
