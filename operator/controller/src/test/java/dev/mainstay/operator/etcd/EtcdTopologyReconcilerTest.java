@@ -424,12 +424,12 @@ class EtcdTopologyReconcilerTest {
     leader.rounds(40);
 
     // Then
-    assertThat(leader.status().conditions())
+    assertThat(leader.status().warnings())
         .anyMatch(c -> c.message().contains("not written on cp-2, cp-3. cp-2 reports: disk full."));
     assertThat(leader.events).containsOnlyOnce("warning RecoveryFileNotWritten");
     leader.recoveryPages = Map.of("cp-2", "\n", "cp-3", "\n");
     leader.rounds(40);
-    assertThat(leader.status().conditions()).noneMatch(c -> c.message().contains("recovery file"));
+    assertThat(leader.status().warnings()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class BlockedHandshakesTest {
@@ -20,8 +21,8 @@ class BlockedHandshakesTest {
     assertThat(status.warnings())
         .singleElement()
         .matches(
-            one -> one.reason().equals("HandshakesBlocked") && one.subject().equals("192.0.2.12"))
-        .matches(one -> message().endsWith(" " + one.message()));
+            one -> one.reason().equals("HandshakesBlocked") && one.subject().equals("192.0.2.12"));
+    assertThat(status.conditions()).noneMatch(one -> one.message().contains("Allow TCP"));
   }
 
   @Test
@@ -40,6 +41,8 @@ class BlockedHandshakesTest {
   }
 
   private String message() {
-    return ObservedCluster.condition(cluster.status(), "FaultTolerant").message();
+    return cluster.status().warnings().stream()
+        .map(one -> one.message())
+        .collect(Collectors.joining(" "));
   }
 }

@@ -89,7 +89,7 @@ class StatusFactoryTest {
         new ObservedCluster(3).trackFiles("inotify is used up").holder("cp-1").status();
 
     // Then
-    assertThat(condition(status, "FaultTolerant").message())
+    assertThat(status.warnings().getFirst().message())
         .contains("On cp-1, cp-2, cp-3, inotify is used up.");
     assertThat(truths(status)).containsEntry("Ready", "True RolledOut");
   }

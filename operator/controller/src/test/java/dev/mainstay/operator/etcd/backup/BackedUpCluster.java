@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The reconciler beside a simulated etcd of three members, of which cp-1 leads. */
@@ -114,6 +115,11 @@ final class BackedUpCluster implements EventRecorder {
 
   BackupStatus status() {
     return stored.backup();
+  }
+
+  /** The messages of {@code status.warnings}. */
+  String listed() {
+    return stored.warnings().stream().map(one -> one.message()).collect(Collectors.joining(" "));
   }
 
   /** Status, reason and message. */

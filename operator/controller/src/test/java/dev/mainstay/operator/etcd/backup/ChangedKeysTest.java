@@ -38,13 +38,14 @@ class ChangedKeysTest {
     assertThat(cluster.lastWarning).startsWith("On cp-1: " + sentence);
     assertThat(cluster.condition("BackupRestorable"))
         .startsWith("True Proven")
-        .endsWith(cluster.lastWarning);
+        .endsWith("are the same.");
+    assertThat(cluster.listed()).isEqualTo(cluster.lastWarning);
     assertThat(cluster.condition("BackupCurrent"))
         .startsWith("True Succeeded")
         .doesNotContain("failed");
     assertThat(BackupLine.of(cluster.status())).contains(sentence);
     report("cp-1");
-    assertThat(cluster.condition("BackupRestorable")).endsWith("are the same.");
+    assertThat(cluster.listed()).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -73,7 +74,7 @@ class ChangedKeysTest {
 
     // Then
     assertThat(cluster.warnings).as(name).hasSize(events);
-    assertThat(cluster.condition("BackupRestorable")).contains("On " + total + " backup");
+    assertThat(cluster.listed()).contains("On " + total + " backup");
   }
 
   @ParameterizedTest
@@ -89,7 +90,7 @@ class ChangedKeysTest {
     cluster.minutes(31);
 
     // Then
-    assertThat(cluster.condition("BackupRestorable")).contains("On cp-1: 3 backups");
+    assertThat(cluster.listed()).contains("On cp-1: 3 backups");
     assertThat(cluster.warnings).containsOnlyOnce("KeysChanged");
   }
 

@@ -27,12 +27,10 @@ class ExtraBackupTest {
     cluster.step();
 
     // Then
-    assertThat(cluster.condition("BackupCurrent")).contains(UNREACHABLE, "on node cp-2");
-    assertThat(cluster.condition("BackupRestorable")).contains(UNREACHABLE);
+    assertThat(cluster.listed()).contains(UNREACHABLE, "on node cp-2");
     assertThat(cluster.minutes(1).status().last().node()).isEqualTo("cp-2");
-    assertThat(cluster.condition("BackupCurrent"))
-        .contains("An extra backup")
-        .doesNotContain(UNREACHABLE);
+    assertThat(cluster.condition("BackupCurrent")).contains("An extra backup");
+    assertThat(cluster.listed()).isEmpty();
     assertThat(cluster.minutes(55).pods.backups()).hasSize(1);
   }
 
@@ -48,7 +46,7 @@ class ExtraBackupTest {
 
     // Then
     assertThat(cluster.minutes(39).pods.backups()).isEmpty();
-    assertThat(cluster.condition("BackupCurrent")).contains(UNREACHABLE);
+    assertThat(cluster.listed()).contains(UNREACHABLE);
     assertThat(cluster.minutes(3).pods.backups()).hasSize(1);
   }
 
@@ -64,7 +62,7 @@ class ExtraBackupTest {
 
     // Then
     assertThat(cluster.minutes(3).pods.backups()).hasSize(extra);
-    assertThat(cluster.condition("BackupCurrent")).doesNotContain(UNREACHABLE);
+    assertThat(cluster.listed()).doesNotContain(UNREACHABLE);
   }
 
   @ParameterizedTest
@@ -81,7 +79,7 @@ class ExtraBackupTest {
 
     // Then
     assertThat(cluster.minutes(3).pods.backups()).hasSize(extra);
-    assertThat(cluster.condition("BackupCurrent").contains(UNREACHABLE)).isEqualTo(extra == 0);
+    assertThat(cluster.listed().contains(UNREACHABLE)).isEqualTo(extra == 0);
   }
 
   /** Cluster API drains a node, and then deletes its machine. */
@@ -112,7 +110,7 @@ class ExtraBackupTest {
 
     // Then
     assertThat(cluster.minutes(3).pods.backups()).isEmpty();
-    assertThat(cluster.condition("BackupCurrent")).contains(UNREACHABLE, "No ready node has one");
+    assertThat(cluster.listed()).contains(UNREACHABLE, "No ready node has one");
   }
 
   @Test

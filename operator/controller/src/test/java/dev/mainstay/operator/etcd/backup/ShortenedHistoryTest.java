@@ -26,8 +26,8 @@ class ShortenedHistoryTest {
     // Then
     assertThat(cluster.condition("BackupCurrent"))
         .startsWith("True HistoryShortened")
-        .contains("history on cp-2", "backup.hostPath")
         .doesNotContain("failed");
+    assertThat(cluster.listed()).contains("history on cp-2", "backup.hostPath");
     assertThat(cluster.warnings).containsExactly("HistoryShortened");
     assertThat(metric()).isOne();
     cluster.pods.shortenedNodes = List.of();
@@ -43,8 +43,8 @@ class ShortenedHistoryTest {
 
     // Then
     assertThat(cluster.minutes(1).condition("BackupCurrent"))
-        .startsWith("False PodNotStarted On node cp-2")
-        .contains("history on cp-2");
+        .startsWith("False PodNotStarted On node cp-2");
+    assertThat(cluster.listed()).contains("history on cp-2");
     assertThat(metric()).isOne();
   }
 
