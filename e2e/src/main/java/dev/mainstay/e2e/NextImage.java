@@ -11,14 +11,15 @@ public final class NextImage {
 
   /** Adds the second name to the image on every node. */
   public static void tag(Mainstay mainstay) {
-    tag(mainstay.cluster(), Mainstay.IMAGE, "docker.io/" + NAME);
+    tag(mainstay.cluster(), Mainstay.IMAGE, NAME);
   }
 
   /** Adds another name to an image that the lab has built, on every node. */
   public static void tag(KubeadmCluster cluster, String image, String name) {
+    String full = image.startsWith("mainstay/") ? "docker.io/" + image : image;
     for (LabNode node : cluster.nodes()) {
       cluster
-          .exec(node, "ctr", "-n", "k8s.io", "images", "tag", "--force", "docker.io/" + image, name)
+          .exec(node, "ctr", "-n", "k8s.io", "images", "tag", "--force", full, name)
           .orThrow("tagging the image on " + node.name());
     }
   }

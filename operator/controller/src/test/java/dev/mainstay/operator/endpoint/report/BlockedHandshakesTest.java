@@ -37,7 +37,9 @@ class BlockedHandshakesTest {
   void partialFailureThatWasFoundHasItsOwnMessage() {
     cluster.listens("cp-2", 6443).blocked("cp-1", "cp-2").says("cp-2", "cp-2", "hears no peer");
 
-    assertThat(message()).contains("hears no peer").doesNotContain("Allow");
+    assertThat(ObservedCluster.condition(cluster.status(), "FaultTolerant").message())
+        .contains("hears no peer");
+    assertThat(message()).isEmpty();
   }
 
   private String message() {
