@@ -56,7 +56,7 @@ class DualStackLoopTest {
     // Then
     loop.eventually(
         () ->
-            assertThat(status().path("conditions").toString())
+            assertThat(status().path("warnings").toString())
                 .contains("Node cp-3 lacks fd00::3 on eth0"));
     assertThat(loop.conditions(ENDPOINTS))
         .containsEntry("FaultTolerant", "True AnotherNodeMayFail")

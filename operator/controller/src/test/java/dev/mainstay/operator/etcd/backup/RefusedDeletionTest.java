@@ -18,12 +18,13 @@ class RefusedDeletionTest {
     // When it is tried again, then
     for (int i = 0; i < 3; i++) {
       assertThatThrownBy(cluster::step).hasMessageContaining("denies");
-      assertThat(cluster.condition("Ready")).startsWith("True").contains("a webhook denies it");
+      assertThat(cluster.condition("Ready")).startsWith("True");
+      assertThat(cluster.listed()).contains("a webhook denies it");
     }
     assertThat(cluster.warnings).containsExactly("ReconcileFailed");
 
     // When it works again, then
     cluster.pods.refusesDeletion = false;
-    assertThat(cluster.minutes(1).condition("Ready")).doesNotContain("denies");
+    assertThat(cluster.minutes(1).listed()).isEmpty();
   }
 }

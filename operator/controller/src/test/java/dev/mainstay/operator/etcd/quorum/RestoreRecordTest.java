@@ -35,7 +35,7 @@ public class RestoreRecordTest {
           """
           newer=line       | restored from the backup etcd-1 (taken at 2026-11-21T09:45:00Z)
           no pair          | restored from the backup etcd-1 (taken at 2026-11-21T09:45:00Z)
-          backup=a\033b    | restored from the backup a?b (taken at 2026-11-21T09:45:00Z)
+          backup=a\033b    | restored from the backup a b (taken at 2026-11-21T09:45:00Z)
           backup-time=     | restored from the backup etcd-1
           backup-time=noon | restored from the backup etcd-1
           backup=          | rebuilt from the member's own data

@@ -1,7 +1,6 @@
 package dev.mainstay.operator.etcd.repair;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec;
 import dev.mainstay.api.v1alpha1.EtcdTopologySpec.ActionMode;
@@ -52,6 +51,7 @@ public final class RepairedCluster implements RepairClient {
   @Nullable GuardStatus guard;
   @Nullable RepairStatus status;
   String notes = "";
+  private List<Warning> listed = List.of();
 
   /** Runs between the write and the request; false if the operator dies there. */
   BooleanSupplier afterWrite = () -> true;
@@ -96,7 +96,8 @@ public final class RepairedCluster implements RepairClient {
       etcd.round();
       var step = repairs.plan(topology(), guard);
       status = step.status();
-      notes = step.warnings().stream().map(Warning::message).collect(Collectors.joining(" "));
+      listed = step.warnings();
+      notes = listed.stream().map(Warning::message).collect(Collectors.joining(" "));
       if (!results().contains(Result.Running) || afterWrite.getAsBoolean()) {
         step.act().run();
       }
@@ -122,10 +123,7 @@ public final class RepairedCluster implements RepairClient {
             paused,
             null,
             null));
-    topology.setStatus(
-        NO_STATUS
-            .withRepairs(status)
-            .withBackup(null, List.of(new Condition("Ready", "True", "AtRisk", notes, 1, ""))));
+    topology.setStatus(NO_STATUS.withRepairs(status).withWarnings(listed));
     return topology;
   }
 
