@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,15 +105,7 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
                   List.of(text(summary + " Read the page of another node.")),
                   recovery);
           case Healthy, Degraded, AtRisk ->
-              plan == null
-                  ? withQuorum(figures, summary)
-                  : new Finding(
-                      Mark.WARNING,
-                      "The recovery of %s is not finished.".formatted(name),
-                      List.of(
-                          text(
-                              "etcd has a quorum again. Of the remaining steps, follow only those that bring the other members back.")),
-                      recovery);
+              plan == null ? withQuorum(figures, summary) : unfinished(recovery);
         };
     return Stream.ofNullable(finding).toList();
   }
@@ -123,10 +116,10 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
             .flatMap(List::stream)
             .filter(member -> !StatusView.works(member))
             .toList();
-    List<RecoveryStep> steps = new ArrayList<>(down.stream().map(this::check).toList());
     if (figures.tolerance().isEmpty()) {
-      return new Finding(Mark.UNKNOWN, "No quorum of %s is proven now.".formatted(name), steps);
+      return withoutProof(down);
     }
+    List<RecoveryStep> steps = new ArrayList<>(down.stream().map(this::check).toList());
     int tolerance = figures.tolerance().getAsInt();
     String left = tolerance == 0 ? "can lose no more members" : "can lose " + tolerance + " more";
     if (!down.isEmpty()) {
@@ -137,6 +130,12 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
     }
     if (figures.stateText().equals("Healthy")) {
       return null;
+    }
+    if (figures.changing()) {
+      return Finding.of(
+          Mark.UNKNOWN,
+          "A member of %s has missed a probe.".formatted(name),
+          "Wait for the next probe, and take no node down.");
     }
     Stream.ofNullable(report.status().conditions())
         .flatMap(List::stream)
@@ -150,23 +149,66 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
         steps.isEmpty() ? List.of(text(summary)) : steps);
   }
 
+  /** The plan waits for the end of a possible election, but members that are gone need no plan. */
+  private Finding withoutProof(List<MemberStatus> down) {
+    var quorum = report.status().quorum();
+    List<MemberStatus> gone =
+        down.stream()
+            .filter(member -> member.voter() && member.health() == MemberStatus.Health.Unreachable)
+            .toList();
+    if (quorum == null || quorum.votingMembers() - gone.size() >= quorum.required()) {
+      return new Finding(
+          Mark.UNKNOWN,
+          "No quorum of %s is proven now.".formatted(name),
+          gone.stream().map(this::check).toList());
+    }
+    String titles = String.join(" and ", gone.stream().map(EtcdFindings::title).toList());
+    return new Finding(
+        Mark.BAD,
+        "Too few members of %s answer for a quorum.".formatted(name),
+        List.of(
+            new RecoveryStep(
+                ("Start etcd again on %s, with the data that it has. These commands show there why it stops."
+                        + " If the quorum does not return, a recovery plan appears on this page.")
+                    .formatted(titles),
+                commands(gone.getFirst()))));
+  }
+
+  /** The earlier steps would now start old members, or recover a second time. */
+  private Finding unfinished(List<RecoveryStep> plan) {
+    String text = "The recovery of %s is not finished.".formatted(name);
+    Predicate<RecoveryStep> rejoins = step -> step.commands().startsWith("recover rejoin");
+    if (plan.stream().noneMatch(rejoins)) {
+      String advice =
+          "etcd has a quorum again. Of the remaining steps, follow only those that bring the other members back.";
+      return new Finding(Mark.WARNING, text, List.of(text(advice)), plan);
+    }
+    return new Finding(
+        Mark.WARNING,
+        text,
+        plan.stream().filter(rejoins.or(step -> step.commands().contains("recover() {"))).toList(),
+        plan.stream().dropWhile(rejoins.negate()).skip(1).toList());
+  }
+
+  private String commands(MemberStatus member) {
+    return switch (member.node() == null ? Layout.OTHER : layout) {
+      case KUBEADM ->
+          "systemctl status kubelet --no-pager; df -h /var/lib/etcd\n"
+              + "crictl logs --tail 30 \"$(crictl ps -aq --name '^etcd$' | head -n 1)\"";
+      case K3S -> "journalctl -u k3s -n 30 --no-pager";
+      case RKE2 -> "journalctl -u rke2-server -n 30 --no-pager";
+      case OTHER -> "journalctl -u etcd -n 30 --no-pager";
+    };
+  }
+
   private RecoveryStep check(MemberStatus member) {
-    String commands =
-        switch (member.node() == null ? Layout.OTHER : layout) {
-          case KUBEADM ->
-              "systemctl status kubelet --no-pager; df -h /var/lib/etcd\n"
-                  + "crictl logs --tail 30 \"$(crictl ps -aq --name '^etcd$' | head -n 1)\"";
-          case K3S -> "journalctl -u k3s -n 30 --no-pager";
-          case RKE2 -> "journalctl -u rke2-server -n 30 --no-pager";
-          case OTHER -> "journalctl -u etcd -n 30 --no-pager";
-        };
     return new RecoveryStep(
         ("Check that %s is switched on and reaches the other members (%s). Then read why its etcd"
                 + " stops, as root there. Until it is back, restart no other member.")
             .formatted(
                 title(member),
                 Objects.requireNonNullElse(member.message(), member.health().name())),
-        commands);
+        commands(member));
   }
 
   private List<RecoveryStep> space() {

@@ -36,7 +36,7 @@ final class Findings {
       etcd.add(new EtcdFindings(report, name, page.certificates().layout(), page.now()));
     }
     etcd.forEach(one -> found.addAll(one.ofQuorum()));
-    // etcd's step for a dead node covers all that is missing with it.
+    // etcd's step for a node covers all that is missing with its member.
     Predicate<Node> dead =
         node -> node.role().mark() == Mark.UNKNOWN && node.etcd().mark() == Mark.BAD;
     boolean anyDead = nodes.stream().anyMatch(dead);
@@ -51,7 +51,9 @@ final class Findings {
       nodes.stream()
           .filter(node -> isOfAnEndpoint(node, page))
           .flatMap(
-              node -> EndpointFindings.of(node).map(one -> dead.test(node) ? one.asEffect() : one))
+              node ->
+                  EndpointFindings.of(node)
+                      .map(one -> node.etcd().mark() == Mark.BAD ? one.asEffect() : one))
           .forEach(found::add);
     }
     if (page.components().status() == ConditionStatus.FALSE) {

@@ -41,7 +41,7 @@ public record Headline(
     return new Headline(
         worst.mark(),
         worst.text(),
-        sorted.stream().skip(1).map(Finding::text).toList(),
+        sorted.stream().map(Finding::text).distinct().skip(1).toList(),
         next,
         sorted.stream()
             .flatMap(finding -> Stream.concat(finding.steps().stream(), finding.further().stream()))

@@ -298,6 +298,7 @@ public record StatusView(
         new Fact(
             figures.toleranceText(),
             figures.tolerance().isEmpty()
+                    || (figures.changing() && figures.tolerance().getAsInt() > 0)
                 ? (mark == Mark.BAD ? mark : Mark.UNKNOWN)
                 : Mark.of(figures.tolerance().getAsInt() > 0)),
         BackupFact.of(status, now),

@@ -58,6 +58,10 @@ class HeadlineTest {
     if (state.equals("Healthy")) {
       assertThat(quorum.participating()).as(shown).isEqualTo(quorum.votingMembers());
       assertThat(tolerance).as(shown).isEqualTo(String.valueOf(quorum.faultToleranceNominal()));
+      assertThat(
+              status.disruption().reason().equals("ToleranceExhausted") && !tolerance.equals("0"))
+          .as(shown)
+          .isFalse();
     } else {
       assertThat(view.headline().verdict())
           .as(shown)
@@ -190,6 +194,45 @@ class HeadlineTest {
     // Then
     assertThat(top.verdict()).startsWith("This node loses packets");
     assertThat(top.steps()).singleElement().asString().contains("follow no recovery plan");
+  }
+
+  @Test
+  void membersThatAreGoneAreNamedBeforeThePlanExists() {
+    // Given
+    var prober = new SimulatedProber(SimulatedEtcd.withDown(3, 0)).rounds(5);
+    prober.sim.become(Fate.UP, Fate.DOWN, Fate.DOWN).apiReachable = false;
+
+    // When
+    EtcdTopologyStatus status = prober.rounds(3).status();
+
+    // Then
+    assertThat(status.recoveryPlan()).isNull();
+    assertThat(view(status).headline().text())
+        .startsWith("OUTAGE: Too few members")
+        .contains(" 1. Start etcd again on cp-2 and cp-3")
+        .doesNotContain("Check that cp-1");
+  }
+
+  @Test
+  void afterTheRebuildOnlyTheStepsThatBringMembersBackRemain() {
+    // Given
+    var steps =
+        List.of(
+            "Start them.",
+            "Fetch.\nrecover() { :; }",
+            "Rebuild.\nrecover rebuild --yes",
+            "Rejoin.\nrecover rejoin 192.0.2.1",
+            "Clean up.");
+    var status =
+        new SimulatedProber(SimulatedEtcd.withDown(3, 0))
+            .rounds(30)
+            .status()
+            .withAdvice(null, new RecoveryPlan(null, null, null, null, steps));
+
+    // When, Then
+    assertThat(view(status).headline().text())
+        .containsSubsequence("1. Fetch.", "2. Rejoin.", "Clean up.")
+        .doesNotContain("Start them.", "Rebuild.");
   }
 
   @Test

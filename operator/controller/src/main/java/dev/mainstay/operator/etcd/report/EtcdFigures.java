@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.report;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
+import dev.mainstay.operator.status.EtcdReason;
 import java.util.Objects;
 import java.util.OptionalInt;
 
@@ -24,11 +25,20 @@ public record EtcdFigures(EtcdTopologyStatus status) {
     return switch (state()) {
       case Healthy ->
           quorum.participating() < quorum.votingMembers()
-              || tolerance().orElse(-1) < quorum.faultToleranceNominal();
+              || tolerance().orElse(-1) < quorum.faultToleranceNominal()
+              || (quorum.faultToleranceNominal() > 0 && missedAProbe());
       case Degraded, AtRisk, ReadOnly -> spare(quorum) < 0;
       case QuorumLost -> spare(quorum) >= 0;
       case Unknown, SplitBrain -> false;
     };
+  }
+
+  /**
+   * A frozen member counts as down only after a second timeout, but forbids a disruption at once.
+   */
+  private boolean missedAProbe() {
+    return status.disruption() != null
+        && EtcdReason.TOLERANCE_EXHAUSTED.text().equals(status.disruption().reason());
   }
 
   public String stateText() {

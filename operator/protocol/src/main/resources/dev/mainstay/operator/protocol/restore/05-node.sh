@@ -10,6 +10,7 @@ is_kubeadm_node() {
 read_node() {
   [[ ! -f $BACKUPS/cluster.info ]] || require_format "$BACKUPS/cluster.info" "Copy it from another node."
   is_kubeadm_node || fail "etcd is external, or $LIVE has no etcd.yaml and kube-apiserver.yaml." \
+    "If you have moved one of them away, run \"systemctl stop kubelet\", and then move it back." \
     "For external etcd, \"$SELF plan\" prints the steps. On a new machine, run kubeadm first." \
     "If kubeadm's files are in another directory, set KUBERNETES_DIR."
   local yaml name

@@ -60,7 +60,8 @@ public record BackupController(
     BackupStatus before = topology.getStatus() == null ? null : topology.getStatus().backup();
     Runnable stop = () -> Optional.ofNullable(before).ifPresent(_ -> deletePods(topology));
     if (Boolean.FALSE.equals(spec.enabled())) {
-      var off = BackupHealth.off("spec.backup.enabled is false.");
+      var off =
+          BackupHealth.off("spec.backup.enabled is false. Remove that field to turn backups on.");
       return FeaturePlan.of(new BackupReport(null, null, off), null, stop);
     }
     Optional<BackupConditions> refusal =
