@@ -1,6 +1,6 @@
 
 'use strict';
-const PAUSE = 3000, PATIENCE = 10000;
+const PAUSE = 1500, PATIENCE = 10000;
 const notice = document.getElementById('outdated');
 let received = Date.now(), cause = '';
 
