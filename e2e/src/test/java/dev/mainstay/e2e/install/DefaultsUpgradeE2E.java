@@ -2,6 +2,7 @@ package dev.mainstay.e2e.install;
 
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.e2e.BackupGuide;
 import dev.mainstay.e2e.Checkout;
@@ -54,6 +55,24 @@ class DefaultsUpgradeE2E {
   @AfterAll
   void remove() {
     KubeadmCluster.remove(NAME);
+  }
+
+  @Test
+  @Order(0)
+  void upgradeFromAnEarlierVersionIsRefused() {
+    labelOperator("0.5.0");
+    try {
+      assertThatThrownBy(helm::install).hasMessageContaining("Upgrade to 0.6.0 first");
+    } finally {
+      labelOperator("0.6.0");
+    }
+  }
+
+  private void labelOperator(String version) {
+    String label = "app.kubernetes.io/version=" + version;
+    cluster
+        .kubectl("-n", Mainstay.NAMESPACE, "label", "--overwrite", "ds/mainstay-operator", label)
+        .orThrow("label");
   }
 
   @Test

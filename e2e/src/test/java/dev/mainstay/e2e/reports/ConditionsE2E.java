@@ -83,23 +83,22 @@ class ConditionsE2E {
 
   @Test
   @Order(3)
-  void statusIsWrittenAlthoughTheDefinitionLacksTheTime() {
+  void olderDefinitionEndsReadyUntilItIsReplaced() {
     // Given
     JsonNode schema = cluster.kubectl("get", CRD, "-o", "json").json("get " + CRD).at(PROBE);
     patchDefinition("\"op\": \"remove\"");
     try {
       // When
       mainstay.change("{\"paused\": true}");
-      await("Paused", "True", "");
-      mainstay.change("{\"paused\": false}");
 
       // Then
-      await("Paused", "False", "");
-      await("Ready", "True", "");
+      await("Ready", "False", "status.probe");
+      assertThat(mainstay.kernelHolders(cluster.controlPlaneNodes())).hasSize(1);
     } finally {
       patchDefinition("\"op\": \"add\", \"value\": " + schema);
       mainstay.change("{\"paused\": false}");
     }
+    await("Ready", "True", "");
   }
 
   @Test
