@@ -294,7 +294,7 @@ public final class ControlPlaneEndpointReconciler implements Reconciler<ControlP
   private void nudgeLateNodes(EndpointFacts facts, EndpointState state) {
     state
         .reminders()
-        .due(Reminders.late(facts.nodeConfigs(), facts.running()))
+        .due(Reminders.late(facts.nodeConfigs().texts(), facts.running()))
         .forEach(node -> applier.nudges().agent(facts, node));
     state
         .serverReminders()

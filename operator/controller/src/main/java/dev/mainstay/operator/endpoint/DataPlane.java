@@ -139,7 +139,7 @@ record DataPlane(
   /** Settings of the pods on nodes that should run VRRP, and on nodes that still do. */
   ChildSettings settings(EndpointFacts facts, EndpointPlan plan) {
     Set<String> seated = new TreeSet<>(plan.candidates());
-    seated.addAll(facts.nodeConfigs().keySet());
+    seated.addAll(facts.nodeConfigs().nodes());
     return settings(facts, plan.slot(), seated);
   }
 
@@ -168,10 +168,11 @@ record DataPlane(
    */
   private static boolean runsKeepalived(EndpointFacts facts) {
     return facts.spec().provider() == ControlPlaneEndpointSpec.Provider.HAProxyKeepalived
-        || NodeConfig.any(
-            facts.nodeConfigs().values(),
-            config ->
-                facts.addresses().stream()
-                    .anyMatch(a -> config.vrrp(a).isPresent() || config.keeps(a)));
+        || facts
+            .nodeConfigs()
+            .any(
+                config ->
+                    facts.addresses().stream()
+                        .anyMatch(a -> config.vrrp(a).isPresent() || config.keeps(a)));
   }
 }

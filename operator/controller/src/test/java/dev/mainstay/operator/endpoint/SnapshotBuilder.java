@@ -30,6 +30,7 @@ import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -365,7 +366,7 @@ public final class SnapshotBuilder {
         pods,
         Map.of(),
         configMaps,
-        written,
+        NodeConfigs.read(written),
         served,
         planes,
         allocation,

@@ -109,7 +109,7 @@ public final class Applier {
       }
       case RolloutStep.RestoreConfigs r -> writeConfigs(facts, settings, allocation, r.texts());
       case RolloutStep.RemoveConfig r -> {
-        Map<String, String> files = new TreeMap<>(facts.nodeConfigs());
+        Map<String, String> files = new TreeMap<>(facts.nodeConfigs().texts());
         files.remove(r.node());
         log(facts, r.node(), "keepalived configuration removed%s", "");
         String key = ConfigMaps.vipKey(r.node());
@@ -176,7 +176,7 @@ public final class Applier {
       ChildSettings settings,
       Allocation allocation,
       Map<String, String> texts) {
-    Map<String, String> files = new TreeMap<>(facts.nodeConfigs());
+    Map<String, String> files = new TreeMap<>(facts.nodeConfigs().texts());
     files.putAll(texts);
     texts.forEach(
         (node, text) ->
@@ -225,7 +225,8 @@ public final class Applier {
       Map<Component, Workload> wanted,
       Component component) {
     if (component.equals(Component.VIP)) {
-      if (applyIfUnchanged(facts, ConfigMaps.vip(settings, facts.nodeConfigs(), text(allocation)))
+      if (applyIfUnchanged(
+              facts, ConfigMaps.vip(settings, facts.nodeConfigs().texts(), text(allocation)))
           .isEmpty()) {
         return;
       }

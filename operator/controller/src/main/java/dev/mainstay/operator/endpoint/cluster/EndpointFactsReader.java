@@ -22,7 +22,6 @@ import dev.mainstay.operator.endpoint.report.ColdStart;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
@@ -30,6 +29,7 @@ import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.PoolClaims;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -177,10 +177,10 @@ public final class EndpointFactsReader {
         .configMaps
         .list(c -> labelled(c, name))
         .forEach(c -> configMaps.put(c.getMetadata().getName(), c));
-    Map<String, String> written = ConfigMaps.nodeConfigs(configMaps.get(Names.vip(name)));
+    NodeConfigs written = ConfigMaps.nodeConfigs(configMaps.get(Names.vip(name)));
     Instant now = clock.instant();
     EndpointView view = probes.observer().view(name);
-    Set<IpAddress> served = served(addresses, written.values(), daemonSets.values(), view);
+    Set<IpAddress> served = served(addresses, written, daemonSets.values(), view);
     ClusterFacts.Facts facts = cluster.facts().now(sources::keptPort);
     List<NamedServer> servers = cluster.servers().now();
     List<ConfigMap> allConfigMaps = sources.configMaps.list(c -> true).toList();
@@ -243,11 +243,7 @@ public final class EndpointFactsReader {
             Stream.concat(view.transitions().stream(), probes.peers().of(name).stream()).toList(),
             view.nodes()),
         FormerOwners.of(
-            addresses,
-            nodes,
-            view,
-            cluster.kubeVip()::holder,
-            FormerOwners.isAwaited(written.values())),
+            addresses, nodes, view, cluster.kubeVip()::holder, FormerOwners.isAwaited(written)),
         found,
         probes.observer().drains().current());
   }
@@ -260,7 +256,7 @@ public final class EndpointFactsReader {
    */
   static Set<IpAddress> served(
       Collection<IpAddress> addresses,
-      Collection<String> written,
+      NodeConfigs written,
       Collection<DaemonSet> daemonSets,
       EndpointView view) {
     Stream<IpAddress> reported =
@@ -272,9 +268,7 @@ public final class EndpointFactsReader {
         daemonSets.stream().flatMap(set -> Labels.addresses(set).stream());
     Set<IpAddress> known = Stream.concat(reported, annotated).collect(toSet());
     return addresses.stream()
-        .filter(
-            address ->
-                known.contains(address) || NodeConfig.any(written, config -> config.has(address)))
+        .filter(address -> known.contains(address) || written.any(config -> config.has(address)))
         .collect(toSet());
   }
 

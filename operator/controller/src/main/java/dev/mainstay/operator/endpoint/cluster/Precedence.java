@@ -4,7 +4,6 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts.Other;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Names;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import java.util.ArrayList;
@@ -50,7 +49,6 @@ final class Precedence {
     return sources
         .configMaps
         .list(config -> config.getMetadata().getName().equals(name))
-        .flatMap(config -> ConfigMaps.nodeConfigs(config).values().stream())
-        .anyMatch(text -> NodeConfig.read(text).has(address));
+        .anyMatch(map -> ConfigMaps.nodeConfigs(map).any(config -> config.has(address)));
   }
 }

@@ -170,7 +170,7 @@ public record Remover(
 
   private void removeConfigs(
       EndpointFacts facts, ChildSettings settings, Set<String> nodes, Set<IpAddress> kept) {
-    Map<String, String> left = new TreeMap<>(facts.nodeConfigs());
+    Map<String, String> left = new TreeMap<>(facts.nodeConfigs().texts());
     left.keySet().removeAll(nodes);
     log(facts, "stopping keepalived on " + String.join(", ", nodes));
     applier.apply(ConfigMaps.vipOnRemoval(settings, left, applier.text(facts.allocation()), kept));
@@ -289,7 +289,7 @@ public record Remover(
       }
     }
     return new Removal.State(
-        facts.nodeConfigs().keySet(),
+        facts.nodeConfigs().nodes(),
         holders,
         running,
         facts.daemonSets().keySet(),

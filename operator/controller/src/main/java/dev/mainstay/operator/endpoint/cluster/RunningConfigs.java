@@ -10,6 +10,7 @@ import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.plan.Allocation;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +24,7 @@ final class RunningConfigs {
   static DataPlanes of(
       String name,
       Sources sources,
-      Map<String, String> written,
+      NodeConfigs written,
       EndpointView view,
       Instant now,
       Stopwatch<IpAddress> idle) {
@@ -38,7 +39,7 @@ final class RunningConfigs {
     view.nodes()
         .forEach(
             (node, observation) -> observation.fresh(now).ifPresent(r -> reports.put(node, r)));
-    boolean awaiting = FormerOwners.isAwaited(written.values());
+    boolean awaiting = FormerOwners.isAwaited(written);
     return DataPlanes.of(
         read(name, sources), others, new DataPlanes.Agents(written, reports, awaiting), idle);
   }

@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.facts;
 
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,20 +37,19 @@ public record DataPlanes(
   /**
    * What the nodes were told, and what they say.
    *
-   * @param written configuration by node
+   * @param written what the ConfigMap has
    * @param reports by node; only fresh ones
    * @param awaiting whether the configurations wait for a kube-vip that is not Mainstay's
    */
-  public record Agents(
-      Map<String, String> written, Map<String, NodeReport> reports, boolean awaiting) {
+  public record Agents(NodeConfigs written, Map<String, NodeReport> reports, boolean awaiting) {
     private List<NodeReport.Vrrp> instances() {
       return reports.values().stream().flatMap(report -> report.vrrp().stream()).toList();
     }
 
     /** A silent node may have the address, so every node that knows it has to say otherwise. */
     private boolean idle(IpAddress address) {
-      Set<String> configured = new TreeSet<>(written.keySet());
-      configured.removeIf(node -> !NodeConfig.read(written.getOrDefault(node, "")).has(address));
+      Set<String> configured = new TreeSet<>(written.nodes());
+      configured.removeIf(node -> !written.of(node).has(address));
       List<NodeReport.Vrrp> states =
           instances().stream().filter(vrrp -> vrrp.address().equals(address)).toList();
       return !(configured.isEmpty() && states.isEmpty())

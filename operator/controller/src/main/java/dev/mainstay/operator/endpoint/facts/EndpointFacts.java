@@ -24,6 +24,7 @@ import dev.mainstay.operator.status.Layout;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusals by component, why the API server refuses its pods; asked only while one is
  *     missing
  * @param configMaps of this endpoint, by name
- * @param nodeConfigs by node, the text of the {@code NodeConfig} that the ConfigMap has for it
+ * @param nodeConfigs what the ConfigMap has for the nodes
  * @param served virtual IPs that this endpoint serves already, also if an earlier resource of the
  *     same name began it
  * @param planes what runs, which may differ from the spec
@@ -70,7 +71,7 @@ public record EndpointFacts(
     List<Pod> pods,
     Map<Component, String> refusals,
     Map<String, ConfigMap> configMaps,
-    Map<String, String> nodeConfigs,
+    NodeConfigs nodeConfigs,
     Set<IpAddress> served,
     DataPlanes planes,
     Allocation allocation,
@@ -237,12 +238,12 @@ public record EndpointFacts(
 
   /** Whether a node's configuration names the virtual IP. Until then nobody should have it. */
   public boolean isConfigured(IpAddress address) {
-    return NodeConfig.any(nodeConfigs.values(), config -> config.has(address));
+    return nodeConfigs.any(config -> config.has(address));
   }
 
   /** Whether a node answers for a virtual IP until the next provider has it. */
   public boolean keepsAddress() {
-    return NodeConfig.any(nodeConfigs.values(), NodeConfig::keepsAny);
+    return nodeConfigs.any(NodeConfig::keepsAny);
   }
 
   /** Whether a program other than keepalived moves the virtual IPs, or is about to. */

@@ -2,10 +2,10 @@ package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -126,8 +126,8 @@ public record FormerOwners(
     return nodes.getOrDefault(address, Map.of()).containsValue(hardwareAddress);
   }
 
-  /** Whether the texts of the nodes' configurations wait for a kube-vip that is not Mainstay's. */
-  public static boolean isAwaited(Collection<String> configs) {
-    return NodeConfig.any(configs, config -> config.awaitedPort().orElse(0) == KUBE_VIP_PORT);
+  /** Whether the nodes' configurations wait for a kube-vip that is not Mainstay's. */
+  public static boolean isAwaited(NodeConfigs configs) {
+    return configs.any(config -> config.awaitedPort().orElse(0) == KUBE_VIP_PORT);
   }
 }

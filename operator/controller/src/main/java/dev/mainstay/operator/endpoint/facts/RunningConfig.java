@@ -1,7 +1,6 @@
 package dev.mainstay.operator.endpoint.facts;
 
 import dev.mainstay.operator.kube.Labels;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
@@ -53,8 +52,8 @@ public record RunningConfig(
       Collection<DaemonSet> daemonSets, Collection<Pod> pods, Collection<ConfigMap> configMaps) {
     Set<IpAddress> addresses = new TreeSet<>();
     configMaps.stream()
-        .flatMap(config -> ConfigMaps.nodeConfigs(config).values().stream())
-        .flatMap(text -> NodeConfig.read(text).vips().stream())
+        .flatMap(map -> ConfigMaps.nodeConfigs(map).stream())
+        .flatMap(config -> config.vips().stream())
         .forEach(vip -> addresses.add(vip.address()));
     daemonSets.forEach(set -> addresses.addAll(Labels.addresses(set)));
     Set<String> mounted = mounted(daemonSets, pods);

@@ -50,8 +50,8 @@ public final class ServedSpec {
   /** The order matters, because the first one is the endpoint. The nodes' texts still have it. */
   private static List<VirtualIP> virtualIps(EndpointFacts facts) {
     List<IpAddress> order =
-        facts.nodeConfigs().values().stream()
-            .flatMap(text -> NodeConfig.read(text).vips().stream())
+        facts.nodeConfigs().stream()
+            .flatMap(config -> config.vips().stream())
             .map(NodeConfig.Vip::address)
             .toList();
     return facts.planes().given().stream()

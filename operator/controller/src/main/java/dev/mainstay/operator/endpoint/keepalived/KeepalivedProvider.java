@@ -32,7 +32,7 @@ public final class KeepalivedProvider implements Provider {
   public Map<String, String> texts(EndpointFacts facts, EndpointPlan plan) {
     Map<String, String> running = facts.running();
     boolean confirmed =
-        facts.nodeConfigs().entrySet().stream()
+        facts.nodeConfigs().texts().entrySet().stream()
             .filter(written -> facts.ready(written.getKey()))
             .allMatch(w -> ConfigHash.of(w.getValue()).equals(running.get(w.getKey())));
     Map<String, String> texts =

@@ -8,6 +8,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.PortSlot;
 import dev.mainstay.operator.vrrp.dataplane.KeepalivedInstances;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.Timing;
 import java.util.HashMap;
 import java.util.List;
@@ -21,17 +22,15 @@ public final class NodeTexts {
    * Renders everything.
    *
    * @param generation of the resource, written into files that change
-   * @param written keepalived.conf by node as it is now
+   * @param written what the ConfigMap has now
    * @param confirmed whether every node that is up runs what is written for it
    */
   public static Map<String, String> of(
-      EndpointPlan plan, long generation, Map<String, String> written, boolean confirmed) {
-    Timing timing = KeepalivedInstances.timing(plan.timing(), written.values(), confirmed);
+      EndpointPlan plan, long generation, NodeConfigs written, boolean confirmed) {
+    Timing timing = KeepalivedInstances.timing(plan.timing(), written, confirmed);
     Map<String, String> texts = new HashMap<>();
     for (String node : plan.candidates()) {
-      texts.put(
-          node,
-          config(plan, node, generation, timing).replacing(written.getOrDefault(node, "")).text());
+      texts.put(node, config(plan, node, generation, timing).replacing(written.text(node)).text());
     }
     return texts;
   }

@@ -4,6 +4,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.Collection;
@@ -19,9 +20,8 @@ import java.util.TreeSet;
  * @param nodes on which the interface has this name
  */
 record Group(int network, String iface, Set<IpAddress> addresses, Set<String> nodes) {
-  /** {@code texts}: configurations of the nodes. */
-  static Collection<Group> of(EndpointPlan plan, Map<String, String> texts) {
-    Map<IpAddress, Integer> networks = Networks.of(plan, texts.values());
+  static Collection<Group> of(EndpointPlan plan, NodeConfigs configs) {
+    Map<IpAddress, Integer> networks = Networks.of(plan, configs);
     Map<String, Group> groups = new TreeMap<>();
     for (Instance instance : plan.instances()) {
       int network = networks.getOrDefault(instance.address(), 0);
@@ -40,7 +40,7 @@ record Group(int network, String iface, Set<IpAddress> addresses, Set<String> no
   /** The nodes of each group, by its component. */
   static Map<Component, Set<String>> nodes(EndpointPlan plan, Map<String, String> texts) {
     Map<Component, Set<String>> nodes = new TreeMap<>();
-    of(plan, texts).forEach(group -> nodes.put(group.component(), group.nodes()));
+    of(plan, NodeConfigs.read(texts)).forEach(group -> nodes.put(group.component(), group.nodes()));
     return nodes;
   }
 

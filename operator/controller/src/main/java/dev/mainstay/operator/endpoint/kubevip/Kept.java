@@ -24,8 +24,7 @@ final class Kept {
    */
   static Map<String, Set<IpAddress>> of(EndpointFacts facts, Connectivity links) {
     Map<String, Set<IpAddress>> kept = new TreeMap<>();
-    Map<String, NodeConfig> configs = new TreeMap<>();
-    facts.nodeConfigs().forEach((node, text) -> configs.put(node, NodeConfig.read(text)));
+    Map<String, NodeConfig> configs = facts.nodeConfigs().parsed();
     configs.forEach(
         (node, config) -> {
           Set<IpAddress> addresses = new TreeSet<>();

@@ -13,6 +13,7 @@ import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.Operand;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSpecBuilder;
@@ -50,7 +51,7 @@ final class KubeVipDaemonSet {
       Function<Group, List<EnvVar>> mode,
       Function<DaemonSet, Workload> workload) {
     Map<Component, Workload> workloads = new TreeMap<>();
-    for (Group group : Group.of(plan, texts)) {
+    for (Group group : Group.of(plan, NodeConfigs.read(texts))) {
       List<EnvVar> environment = new ArrayList<>(environment(settings, plan, group));
       environment.addAll(mode.apply(group));
       workloads.put(

@@ -10,12 +10,12 @@ import dev.mainstay.operator.endpoint.rollout.Connectivity;
 import dev.mainstay.operator.endpoint.rollout.LeaseFaults;
 import dev.mainstay.operator.endpoint.rollout.PassLeases;
 import dev.mainstay.operator.kube.Names;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutStep;
 import io.fabric8.kubernetes.api.model.EnvVar;
@@ -69,7 +69,7 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
       EndpointFacts facts, EndpointPlan plan, Map<String, String> texts) {
     Connectivity links = Connectivity.of(facts, plan);
     Map<Component, Set<String>> holding = new TreeMap<>();
-    for (Group group : Group.of(plan, texts)) {
+    for (Group group : Group.of(plan, NodeConfigs.read(texts))) {
       Set<String> nodes = new TreeSet<>(group.nodes());
       nodes.removeIf(node -> !Collections.disjoint(links.excused(node), group.addresses()));
       holding.put(group.component(), nodes);
@@ -77,10 +77,10 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
     Set<String> former = new TreeSet<>();
     facts
         .nodeConfigs()
+        .parsed()
         .forEach(
-            (node, text) -> {
-              if (plan.instances().stream()
-                  .anyMatch(i -> NodeConfig.read(text).vrrp(i.address()).isPresent())) {
+            (node, config) -> {
+              if (plan.instances().stream().anyMatch(i -> config.vrrp(i.address()).isPresent())) {
                 former.add(node);
               }
             });
@@ -102,10 +102,10 @@ public record KubeVipProvider(String image, Lease lease) implements AnyKubeVip {
    */
   @Override
   public Optional<RolloutStep> release(String endpoint, RolloutState s, SwitchoverRun run) {
-    if (!s.runs(run.to(), s.nodeConfigs().getOrDefault(run.to(), ""))) {
+    if (!s.runs(run.to(), s.nodeConfigs().text(run.to()))) {
       return Optional.empty(); // it does not answer for the addresses yet
     }
-    Map<IpAddress, Integer> networks = Networks.given(s.nodeConfigs().values());
+    Map<IpAddress, Integer> networks = Networks.given(s.nodeConfigs());
     Set<Integer> moving =
         IpAddress.parseAll(run.addresses()).stream()
             .flatMap(address -> Stream.ofNullable(networks.get(address)))

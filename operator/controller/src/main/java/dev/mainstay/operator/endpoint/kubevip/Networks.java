@@ -1,8 +1,8 @@
 package dev.mainstay.operator.endpoint.kubevip;
 
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.Collection;
@@ -27,7 +27,7 @@ final class Networks {
    *
    * @param written configurations of the nodes, which have the numbers that were given before
    */
-  static Map<IpAddress, Integer> of(EndpointPlan plan, Collection<String> written) {
+  static Map<IpAddress, Integer> of(EndpointPlan plan, NodeConfigs written) {
     Map<IpAddress, Integer> numbers = given(written);
     for (Instance instance : plan.instances()) {
       if (!numbers.containsKey(instance.address())) {
@@ -46,10 +46,10 @@ final class Networks {
   }
 
   /** The numbers in these configurations. */
-  static Map<IpAddress, Integer> given(Collection<String> written) {
+  static Map<IpAddress, Integer> given(NodeConfigs written) {
     Map<IpAddress, Integer> numbers = new TreeMap<>();
     written.stream()
-        .flatMap(text -> NodeConfig.read(text).vips().stream())
+        .flatMap(config -> config.vips().stream())
         .forEach(vip -> vip.network().ifPresent(network -> numbers.put(vip.address(), network)));
     return numbers;
   }

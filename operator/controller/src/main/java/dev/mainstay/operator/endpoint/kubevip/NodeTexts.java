@@ -10,6 +10,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.config.NodeConfig.Peers;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.ArrayList;
@@ -37,16 +38,16 @@ final class NodeTexts {
   static Map<String, String> of(
       EndpointPlan plan,
       long generation,
-      Map<String, String> written,
+      NodeConfigs written,
       Map<String, Set<IpAddress>> kept,
       int takeoverMillis,
       int lifetimeSeconds) {
-    Map<IpAddress, Integer> networks = Networks.of(plan, written.values());
+    Map<IpAddress, Integer> networks = Networks.of(plan, written);
     Map<String, String> texts = new TreeMap<>();
     for (String node : plan.candidates()) {
       Head head = NodeHead.of(plan, node, generation, takeoverMillis, lifetimeSeconds);
       NodeConfig config = config(plan, head, networks, kept.getOrDefault(node, Set.of()));
-      texts.put(node, config.replacing(written.getOrDefault(node, "")).text());
+      texts.put(node, config.replacing(written.text(node)).text());
     }
     return texts;
   }

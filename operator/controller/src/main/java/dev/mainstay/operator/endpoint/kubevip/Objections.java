@@ -66,7 +66,7 @@ final class Objections {
 
   private static Verdict leased(EndpointFacts facts) {
     String subject = subject(facts);
-    if (Networks.of(facts.plan(), facts.nodeConfigs().values()).values().stream()
+    if (Networks.of(facts.plan(), facts.nodeConfigs()).values().stream()
         .anyMatch(network -> network >= PortSlot.NETWORKS)) {
       return refused(
           "%sspec.virtualIPs has addresses on more than %d networks. Use a second resource."

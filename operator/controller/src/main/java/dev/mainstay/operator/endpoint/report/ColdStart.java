@@ -4,7 +4,6 @@ import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Node;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Head;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -166,9 +165,7 @@ public final class ColdStart {
     return switch (of(facts).status()) {
       case TRUE -> false;
       case FALSE -> true;
-      case UNKNOWN ->
-          NodeConfig.any(
-              facts.nodeConfigs().values(), c -> c.head().lifetimeSeconds() == Head.FOREVER);
+      case UNKNOWN -> facts.nodeConfigs().any(c -> c.head().lifetimeSeconds() == Head.FOREVER);
     };
   }
 

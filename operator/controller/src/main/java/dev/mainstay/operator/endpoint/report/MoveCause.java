@@ -49,7 +49,7 @@ final class MoveCause {
       Outcome outcome,
       PlannedMoves planned,
       Provider.OfNode providers) {
-    String config = facts.nodeConfigs().getOrDefault(String.valueOf(move.from()), "");
+    String config = facts.nodeConfigs().text(String.valueOf(move.from()));
     String program = providers.of(facts.spec(), config).cause();
     return switchover(outcome.switchover(), move)
         .or(() -> rollOut(move, planned))

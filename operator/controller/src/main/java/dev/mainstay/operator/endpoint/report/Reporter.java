@@ -15,7 +15,6 @@ import dev.mainstay.operator.endpoint.rollout.Outcome;
 import dev.mainstay.operator.endpoint.rollout.Provider;
 import dev.mainstay.operator.kube.EventRecorder;
 import dev.mainstay.operator.kube.StatusWriter;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionStatus;
 import dev.mainstay.operator.status.ConditionType;
@@ -140,8 +139,7 @@ public final class Reporter {
   private void warnOfOpenedPort(EndpointFacts facts, ReportMemory memory) {
     boolean opens =
         !facts.spec().loadBalancer().closesRedirectPort()
-            && NodeConfig.any(
-                facts.nodeConfigs().values(), c -> !c.head().ports().closed().isEmpty());
+            && facts.nodeConfigs().any(c -> !c.head().ports().closed().isEmpty());
     if (opens && !memory.openedPort) {
       events.warning(
           facts.endpoint(),

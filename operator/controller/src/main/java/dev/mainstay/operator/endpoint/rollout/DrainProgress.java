@@ -5,10 +5,10 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.observe.HolderObservation;
 import dev.mainstay.operator.protocol.config.ConfigHash;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.NodeTraffic.Progress;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class DrainProgress {
   /** {@code node}: has the permit. */
   public static Progress of(EndpointFacts facts, Outcome outcome, String node) {
     boolean serves = !facts.served().isEmpty() || !facts.nodeConfigs().isEmpty();
-    boolean uses = facts.nodes().containsKey(node) || facts.nodeConfigs().containsKey(node);
+    boolean uses = facts.nodes().containsKey(node) || facts.nodeConfigs().has(node);
     return serves && uses ? new DrainProgress(facts, outcome, node).judge() : Progress.LEFT;
   }
 
@@ -60,7 +60,7 @@ public final class DrainProgress {
       return;
     }
     for (String other : facts.nodes().keySet()) {
-      if (!other.equals(node) && facts.nodeConfigs().containsKey(other)) {
+      if (!other.equals(node) && facts.nodeConfigs().has(other)) {
         confirmation(other);
       }
     }
@@ -138,12 +138,12 @@ public final class DrainProgress {
 
   /** What an earlier configuration allows is not known, so the written one has to run. */
   private boolean mayPreempt() {
-    String written = facts.nodeConfigs().get(node);
+    NodeConfigs written = facts.nodeConfigs();
     String running = facts.running().get(node);
-    return written != null
+    return written.has(node)
         && running != null
-        && (NodeConfig.read(written).preempts()
-            || (!running.isEmpty() && !running.equals(ConfigHash.of(written))));
+        && (written.of(node).preempts()
+            || (!running.isEmpty() && !running.equals(ConfigHash.of(written.text(node)))));
   }
 
   private void routes() {

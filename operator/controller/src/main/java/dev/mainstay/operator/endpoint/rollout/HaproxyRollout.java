@@ -42,7 +42,7 @@ final class HaproxyRollout {
       }
       if (!leaves
           && !node.equals(pod.node())
-          && s.nodeConfigs().containsKey(node)
+          && s.nodeConfigs().has(node)
           && !s.participates(node)) {
         return Optional.of(PodOutage.of(s, s.mover(node), node));
       }

@@ -23,17 +23,17 @@ final class ProviderChange {
 
   /** Whether some nodes have changed, or one of the programs has ended and the other not begun. */
   static boolean hasBegun(RolloutState s) {
-    boolean keepalived = NodeConfig.any(s.nodeConfigs().values(), NodeConfig::runsVrrp);
-    boolean others = NodeConfig.any(s.nodeConfigs().values(), config -> !config.runsVrrp());
+    boolean keepalived = s.nodeConfigs().any(NodeConfig::runsVrrp);
+    boolean others = s.nodeConfigs().any(config -> !config.runsVrrp());
     // Somebody may have deleted the DaemonSets of kube-vip.
     boolean lost = !keepalived && others && predecessor(s).isEmpty() && returns(s);
     return lost
         || (keepalived && (others || !predecessor(s).isEmpty()))
-        || NodeConfig.any(s.nodeConfigs().values(), NodeConfig::keepsAny);
+        || s.nodeConfigs().any(NodeConfig::keepsAny);
   }
 
   private static boolean returns(RolloutState s) {
-    return NodeConfig.any(s.wantedConfigs().values(), NodeConfig::runsVrrp);
+    return s.wantedConfigs().any(NodeConfig::runsVrrp);
   }
 
   /** Whether the addresses are about to pass to another program. No planned move begins then. */
@@ -82,8 +82,8 @@ final class ProviderChange {
   }
 
   static boolean endsKeepalived(RolloutState s, String node) {
-    return NodeConfig.read(s.nodeConfigs().getOrDefault(node, "")).runsVrrp()
-        && !NodeConfig.read(Peers.wanted(s, node)).runsVrrp()
+    return s.nodeConfigs().of(node).runsVrrp()
+        && !s.wantedConfigs().of(node).runsVrrp()
         // While kube-vip runs, keepalived only waits for it.
         && s.templates().keySet().stream().noneMatch(Component::further);
   }
@@ -111,8 +111,7 @@ final class ProviderChange {
    * once, and its agent knows the address when its kube-vip has the Lease.
    */
   static Optional<RolloutStep> joinersTold(RolloutState s) {
-    boolean keepalived =
-        NodeConfig.any(s.nodeConfigs().values(), NodeConfig::runsVrrp) || returns(s);
+    boolean keepalived = s.nodeConfigs().any(NodeConfig::runsVrrp) || returns(s);
     return s.more().isEmpty() || s.nodeConfigs().isEmpty() || keepalived
         ? Optional.empty()
         : Peers.joiner(s).map(node -> new WriteConfig(node, Peers.wanted(s, node)));

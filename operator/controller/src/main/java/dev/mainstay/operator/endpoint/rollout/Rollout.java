@@ -63,7 +63,7 @@ public final class Rollout {
   public static RolloutStep agents(RolloutState state) {
     boolean used =
         !state.holders().isEmpty()
-            || state.nodeConfigs().keySet().stream()
+            || state.nodeConfigs().nodes().stream()
                 .anyMatch(node -> state.ready(Component.VIP, node));
     return first(
         state,
@@ -92,12 +92,12 @@ public final class Rollout {
   static Optional<RolloutStep> moreExist(RolloutState s) {
     boolean known =
         !s.holds(Component.VIP)
-            && s.wantedConfigs().keySet().stream()
+            && s.wantedConfigs().nodes().stream()
                 // A holder that is not Ready may still run keepalived.
                 .filter(n -> s.up(n) || s.holders().contains(n))
                 // A node that joins may have to wait until the provider has changed.
-                .filter(n -> !ProviderChange.hasBegun(s) || s.nodeConfigs().containsKey(n))
-                .allMatch(node -> s.runs(node, s.nodeConfigs().getOrDefault(node, "")));
+                .filter(n -> !ProviderChange.hasBegun(s) || s.nodeConfigs().has(n))
+                .allMatch(node -> s.runs(node, s.nodeConfigs().text(node)));
     return s.more().stream()
         .filter(component -> known || s.templates().containsKey(component))
         .flatMap(component -> VrrpRollout.exists(s, component).stream())

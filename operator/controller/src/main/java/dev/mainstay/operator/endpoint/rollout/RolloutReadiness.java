@@ -123,9 +123,7 @@ final class RolloutReadiness {
       return "node " + node + " does not report";
     }
     if (!component.balances()) {
-      return holding.contains(component) && facts.nodeConfigs().containsKey(node)
-          ? unfit(node)
-          : "";
+      return holding.contains(component) && facts.nodeConfigs().has(node) ? unfit(node) : "";
     }
     NodeReport.LoadBalancer twin =
         report.loadBalancers().get(component.equals(Component.LB_A) ? "a" : "b");

@@ -12,6 +12,7 @@ import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Comparator;
@@ -95,7 +96,7 @@ final class RolloutStates {
         contested,
         owned,
         managed(),
-        wantedConfigs,
+        NodeConfigs.read(wantedConfigs),
         facts.nodeConfigs(),
         holding);
   }

@@ -60,7 +60,7 @@ public final class SwitchoverSteps {
   private static RolloutStep next(
       RolloutState s, SwitchoverRun run, Function<SwitchoverRun, Optional<RolloutStep>> release) {
     for (String holder : run.from()) {
-      String written = s.nodeConfigs().get(holder);
+      String written = s.nodeConfigs().texts().get(holder);
       if (written != null) {
         String giving = SwitchoverText.giving(written, IpAddress.parseAll(run.addresses()));
         Optional<RolloutStep> step =
@@ -72,7 +72,7 @@ public final class SwitchoverSteps {
         }
       }
     }
-    String written = s.nodeConfigs().getOrDefault(run.to(), "");
+    String written = s.nodeConfigs().text(run.to());
     String taking = SwitchoverText.taking(written, IpAddress.parseAll(run.addresses()));
     if (!taking.equals(written)) {
       return new WriteConfig(run.to(), taking);
@@ -106,7 +106,7 @@ public final class SwitchoverSteps {
    * without getting it, and other hosts would send their packets to the target.
    */
   private static Optional<RolloutStep> notLowered(RolloutState s, String holder) {
-    String written = s.nodeConfigs().getOrDefault(holder, "");
+    String written = s.nodeConfigs().text(holder);
     boolean lowered = !SwitchoverText.settled(written).equals(written);
     boolean selected = s.nodes().containsKey(holder); // agents of unselected nodes are not asked
     return lowered && selected && !s.runs(holder, written)

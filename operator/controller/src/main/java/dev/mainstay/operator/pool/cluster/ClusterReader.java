@@ -79,8 +79,7 @@ public final class ClusterReader implements AutoCloseable {
     for (ConfigMap map : endpointConfigs()) {
       String endpoint = map.getMetadata().getLabels().getOrDefault(Labels.ENDPOINT, "");
       routerIds.addAll(allocatedRouterIds(map));
-      for (String text : ConfigMaps.nodeConfigs(map).values()) {
-        NodeConfig config = NodeConfig.read(text);
+      for (NodeConfig config : ConfigMaps.nodeConfigs(map).parsed().values()) {
         config.vips().forEach(vip -> virtualIps.put(vip.address(), endpoint));
         config.vrrp().forEach(vrrp -> routerIds.add(vrrp.routerId()));
       }

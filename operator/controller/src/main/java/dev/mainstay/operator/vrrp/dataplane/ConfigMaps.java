@@ -3,6 +3,7 @@ package dev.mainstay.operator.vrrp.dataplane;
 import dev.mainstay.operator.kube.Labels;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -65,8 +66,8 @@ public final class ConfigMaps {
     return node + VIP_SUFFIX;
   }
 
-  /** By node, the text that such a ConfigMap has for it. */
-  public static Map<String, String> nodeConfigs(@Nullable ConfigMap config) {
+  /** What such a ConfigMap has for the nodes. */
+  public static NodeConfigs nodeConfigs(@Nullable ConfigMap config) {
     Map<String, String> byNode = new HashMap<>();
     if (config != null && config.getData() != null) {
       config
@@ -78,7 +79,7 @@ public final class ConfigMaps {
                 }
               });
     }
-    return byNode;
+    return NodeConfigs.read(byNode);
   }
 
   /** For any ConfigMap of the resource. */

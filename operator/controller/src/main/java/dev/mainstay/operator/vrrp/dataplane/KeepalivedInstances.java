@@ -1,14 +1,13 @@
 package dev.mainstay.operator.vrrp.dataplane;
 
 import dev.mainstay.operator.protocol.config.ConfigWord;
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.PortSlot;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.Timing;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -24,13 +23,13 @@ public final class KeepalivedInstances {
   /**
    * The timing that all nodes get next, on the way to the wanted one.
    *
-   * @param stored texts of the nodes' configurations
+   * @param stored the nodes' configurations
    * @param confirmed whether every node that is up runs what is stored for it
    */
-  public static Timing timing(Timing wanted, Collection<String> stored, boolean confirmed) {
+  public static Timing timing(Timing wanted, NodeConfigs stored, boolean confirmed) {
     List<Timing> running =
         stored.stream()
-            .flatMap(text -> NodeConfig.read(text).vrrp().stream())
+            .flatMap(config -> config.vrrp().stream())
             .map(Vrrp::intervalMillis)
             // A file that somebody edited by hand differs from ours, so it is written again.
             .filter(ConfigWord::isInterval)

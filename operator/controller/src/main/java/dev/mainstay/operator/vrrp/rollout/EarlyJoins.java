@@ -23,12 +23,12 @@ public final class EarlyJoins {
       return Optional.empty();
     }
     Map<String, String> texts = new HashMap<>();
-    for (String node : s.wantedConfigs().keySet()) {
+    for (String node : s.wantedConfigs().nodes()) {
       Optional<String> text = servedPart(s, node);
-      if (s.nodeConfigs().containsKey(node) && text.isEmpty()) {
+      if (s.nodeConfigs().has(node) && text.isEmpty()) {
         return Optional.empty();
       }
-      text.filter(_ -> s.nodeConfigs().containsKey(node) || (s.canServe(node) && s.heard(node)))
+      text.filter(_ -> s.nodeConfigs().has(node) || (s.canServe(node) && s.heard(node)))
           .ifPresent(served -> texts.put(node, served));
     }
     return VrrpRollout.configured(s.wanting(texts), _ -> Optional.empty())
@@ -40,16 +40,16 @@ public final class EarlyJoins {
    * have to be replaced first. Empty during a change of the provider, which has its own order.
    */
   static Optional<String> servedPart(RolloutState s, String node) {
-    NodeConfig wanted = NodeConfig.read(Peers.wanted(s, node));
+    NodeConfig wanted = s.wantedConfigs().of(node);
     List<NodeConfig> written =
-        Stream.concat(Stream.of(node), s.nodeConfigs().keySet().stream().sorted())
-            .flatMap(member -> Stream.ofNullable(s.nodeConfigs().get(member)))
-            .map(NodeConfig::read)
+        Stream.concat(Stream.of(node), s.nodeConfigs().nodes().stream())
+            .filter(s.nodeConfigs()::has)
+            .map(s.nodeConfigs()::of)
             .toList();
     if (!wanted.runsVrrp() || !written.stream().allMatch(NodeConfig::runsVrrp)) {
       return Optional.empty();
     }
-    // The earliest release named no ports.
+    // A text that somebody has damaged names no ports.
     Ports ports =
         written.stream()
             .map(one -> one.head().ports())

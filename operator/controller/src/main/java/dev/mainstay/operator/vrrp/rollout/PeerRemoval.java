@@ -22,8 +22,8 @@ final class PeerRemoval {
       return Optional.empty();
     }
     Optional<String> leaver =
-        s.nodeConfigs().keySet().stream()
-            .filter(node -> !s.wantedConfigs().containsKey(node) || moved(s, node))
+        s.nodeConfigs().nodes().stream()
+            .filter(node -> !s.wantedConfigs().has(node) || moved(s, node))
             .sorted(s.holdersLast())
             .findFirst();
     Optional<RolloutStep> stays = leaver.flatMap(node -> mayNotMove(s, node));
@@ -38,11 +38,11 @@ final class PeerRemoval {
       return Optional.empty(); // afterwards another node can take the addresses over
     }
     boolean relieved =
-        s.nodeConfigs().keySet().stream()
+        s.nodeConfigs().nodes().stream()
             .anyMatch(
                 node ->
                     !node.equals(leaver.get())
-                        && s.wantedConfigs().containsKey(node)
+                        && s.wantedConfigs().has(node)
                         && s.participates(node));
     return Optional.of(
         relieved
@@ -61,12 +61,12 @@ final class PeerRemoval {
    * only another interface while it could not join again: the others know its address.
    */
   private static boolean moved(RolloutState s, String node) {
-    if (s.nodeConfigs().size() < 2) {
+    if (s.nodeConfigs().nodes().size() < 2) {
       return false;
     }
-    NodeConfig written = NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
+    NodeConfig written = s.nodeConfigs().of(node);
     boolean anyInterface = Peers.silent(s).isPresent() && !s.holders().contains(node);
-    return NodeConfig.read(Peers.wanted(s, node)).vrrp().stream()
+    return s.wantedConfigs().of(node).vrrp().stream()
         .anyMatch(
             wanted ->
                 written
@@ -84,7 +84,7 @@ final class PeerRemoval {
    * others would no longer know it.
    */
   private static Optional<RolloutStep> mayNotMove(RolloutState s, String node) {
-    return s.wantedConfigs().containsKey(node)
+    return s.wantedConfigs().has(node)
         ? Peers.silent(s)
             .map(
                 down ->
@@ -114,7 +114,7 @@ final class PeerRemoval {
                     // A node that runs its wanted configuration does not leave. Somebody deleted
                     // the configuration from the ConfigMap, and it will be restored.
                     .filter(n -> !s.runs(n, Peers.wanted(s, n))))
-            .filter(n -> !s.nodeConfigs().containsKey(n))
+            .filter(n -> !s.nodeConfigs().has(n))
             .sorted()
             .findFirst();
     return node.map(

@@ -1,6 +1,5 @@
 package dev.mainstay.operator.vrrp.rollout;
 
-import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
@@ -27,6 +26,7 @@ public final class Peers {
     }
     Map<String, String> lost = new TreeMap<>();
     s.wantedConfigs()
+        .texts()
         .forEach(
             (node, text) -> {
               Node seen = s.nodes().get(node);
@@ -39,19 +39,16 @@ public final class Peers {
 
   /** Takes back the right to preempt from the target of a switchover that is over. */
   static Optional<RolloutStep> takersSettled(RolloutState s) {
-    return s.nodeConfigs().keySet().stream()
-        .filter(node -> SwitchoverText.takes(s.nodeConfigs().getOrDefault(node, "")))
+    return s.nodeConfigs().nodes().stream()
+        .filter(node -> SwitchoverText.takes(s.nodeConfigs().text(node)))
         .sorted()
         .findFirst()
-        .map(
-            node ->
-                new WriteConfig(
-                    node, SwitchoverText.settled(s.nodeConfigs().getOrDefault(node, ""))));
+        .map(node -> new WriteConfig(node, SwitchoverText.settled(s.nodeConfigs().text(node))));
   }
 
   /** A member that is down, so that it cannot learn who the other members are. */
   public static Optional<String> silent(RolloutState s) {
-    return s.nodeConfigs().keySet().stream()
+    return s.nodeConfigs().nodes().stream()
         .filter(node -> s.nodes().containsKey(node) && !s.up(node))
         .sorted()
         .findFirst();
@@ -77,7 +74,7 @@ public final class Peers {
     return members(s).stream()
         .filter(node -> s.up(node) && !isCurrent(s, node) && s.refusesToStart(node))
         // A change of the provider has its own order.
-        .filter(node -> NodeConfig.read(wanted(s, node)).runsVrrp())
+        .filter(node -> s.wantedConfigs().of(node).runsVrrp())
         .map(node -> Adoption.write(s, node))
         .filter(step -> !step.isPassive())
         .findFirst();
@@ -90,8 +87,8 @@ public final class Peers {
 
   /** Nodes that have a configuration and keep one, holders last. */
   static List<String> members(RolloutState s) {
-    return s.nodeConfigs().keySet().stream()
-        .filter(s.wantedConfigs()::containsKey)
+    return s.nodeConfigs().nodes().stream()
+        .filter(s.wantedConfigs()::has)
         .sorted(s.holdersLast())
         .toList();
   }
@@ -108,17 +105,17 @@ public final class Peers {
   }
 
   private static boolean isCurrent(RolloutState s, String node) {
-    return wanted(s, node).equals(s.nodeConfigs().get(node));
+    return wanted(s, node).equals(s.nodeConfigs().texts().get(node));
   }
 
   public static String wanted(RolloutState s, String node) {
-    return s.wantedConfigs().getOrDefault(node, "");
+    return s.wantedConfigs().text(node);
   }
 
   /** Waits if a node does not run its written configuration yet. */
   public static Optional<RolloutStep> unconfirmed(RolloutState s, String node) {
     Node seen = s.nodes().get(node);
-    String written = s.nodeConfigs().getOrDefault(node, "");
+    String written = s.nodeConfigs().text(node);
     if (seen == null || !seen.up()) {
       // A node that is down reads the newest configuration when it is back. Until then no node may
       // join.
@@ -148,10 +145,9 @@ public final class Peers {
   public static Optional<String> joiner(RolloutState s) {
     return Adoption.first(
         s,
-        new TreeMap<>(s.wantedConfigs())
-            .keySet().stream()
-                .filter(node -> !s.nodeConfigs().containsKey(node) && s.up(node))
-                .toList());
+        s.wantedConfigs().nodes().stream()
+            .filter(node -> !s.nodeConfigs().has(node) && s.up(node))
+            .toList());
   }
 
   static Optional<RolloutStep> joinersStarted(RolloutState s) {

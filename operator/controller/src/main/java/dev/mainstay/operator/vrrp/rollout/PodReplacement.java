@@ -105,7 +105,7 @@ public final class PodReplacement {
   }
 
   private static boolean works(RolloutState s, Pod pod) {
-    return (s.holds(pod.component()) && s.nodeConfigs().containsKey(pod.node()))
+    return (s.holds(pod.component()) && s.nodeConfigs().has(pod.node()))
         ? s.participates(pod.node())
         : pod.ready();
   }
@@ -148,8 +148,8 @@ public final class PodReplacement {
 
   /** The other members. */
   private static List<String> others(RolloutState s, String node) {
-    return s.nodeConfigs().keySet().stream()
-        .filter(n -> s.wantedConfigs().containsKey(n) && !n.equals(node))
+    return s.nodeConfigs().nodes().stream()
+        .filter(n -> s.wantedConfigs().has(n) && !n.equals(node))
         .sorted()
         .toList();
   }

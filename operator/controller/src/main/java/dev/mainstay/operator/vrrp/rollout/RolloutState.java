@@ -3,6 +3,7 @@ package dev.mainstay.operator.vrrp.rollout;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,8 @@ import java.util.Set;
  *     node that answers there comes first
  * @param managed explains that another program has a virtual IP, so that no keepalived may start;
  *     otherwise empty
- * @param wantedConfigs text of the {@code NodeConfig} by node
- * @param nodeConfigs the same in the ConfigMap now, by node
+ * @param wantedConfigs what the nodes should run
+ * @param nodeConfigs what the ConfigMap has now
  * @param holding components whose pods have the virtual IPs, with the nodes on which they run
  */
 public record RolloutState(
@@ -49,8 +50,8 @@ public record RolloutState(
     Map<IpAddress, Set<String>> contested,
     Map<IpAddress, List<String>> owned,
     String managed,
-    Map<String, String> wantedConfigs,
-    Map<String, String> nodeConfigs,
+    NodeConfigs wantedConfigs,
+    NodeConfigs nodeConfigs,
     Map<Component, Set<String>> holding) {
   public RolloutState {
     wantedTemplates = Map.copyOf(wantedTemplates);
@@ -63,8 +64,6 @@ public record RolloutState(
     soleHolders = Set.copyOf(soleHolders);
     contested = Map.copyOf(contested);
     owned = Map.copyOf(owned);
-    wantedConfigs = Map.copyOf(wantedConfigs);
-    nodeConfigs = Map.copyOf(nodeConfigs);
     holding = Map.copyOf(holding);
   }
 
@@ -133,7 +132,7 @@ public record RolloutState(
         contested,
         owned,
         managed,
-        configs,
+        NodeConfigs.read(configs),
         nodeConfigs,
         holding);
   }

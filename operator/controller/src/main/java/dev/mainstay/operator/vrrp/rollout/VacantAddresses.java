@@ -5,6 +5,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vrrp;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,7 +76,8 @@ public final class VacantAddresses {
           for (String node : nodes) {
             EarlyJoins.servedPart(s, node)
                 .filter(_ -> s.canServe(node))
-                .filter(text -> changesPlace(written(s, node), NodeConfig.read(text), address))
+                .filter(
+                    text -> changesPlace(s.nodeConfigs().of(node), NodeConfig.read(text), address))
                 .ifPresent(
                     text -> {
                       addresses.add(address);
@@ -99,33 +101,28 @@ public final class VacantAddresses {
   /** The members that have never been told of this source address, or are no longer peers. */
   private static List<IpAddress> unaware(
       RolloutState s, String node, Vrrp own, Set<String> starting) {
-    NodeConfig before = written(s, node);
+    NodeConfig before = s.nodeConfigs().of(node);
     boolean known =
         before.vrrp(own.address()).filter(old -> old.source().equals(own.source())).isPresent();
     List<IpAddress> already = known ? before.unaware(own.address()) : List.of();
     Stream<IpAddress> members =
-        s.nodeConfigs().keySet().stream()
+        s.nodeConfigs().nodes().stream()
             .filter(member -> !starting.contains(member))
-            .flatMap(member -> written(s, member).vrrp(own.address()).stream())
+            .flatMap(member -> s.nodeConfigs().of(member).vrrp(own.address()).stream())
             .map(Vrrp::source)
             .filter(source -> !source.equals(own.source()))
             .filter(source -> !known || !own.peers().contains(source));
     return Stream.concat(already.stream(), members).distinct().sorted().toList();
   }
 
-  private static NodeConfig written(RolloutState s, String node) {
-    return NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
-  }
-
   /**
    * The wanted configuration of a node, with the members that are still unaware of it.
    *
-   * @param written configuration by node
    * @param running hash of the configuration by node that is Ready and reports
    */
   public static String stillYielding(
-      String node, String wanted, Map<String, String> written, Map<String, String> running) {
-    NodeConfig before = NodeConfig.read(written.getOrDefault(node, ""));
+      String node, String wanted, NodeConfigs written, Map<String, String> running) {
+    NodeConfig before = written.of(node);
     if (before.unaware().isEmpty()) {
       return wanted;
     }
@@ -140,12 +137,13 @@ public final class VacantAddresses {
   }
 
   private static boolean isUnaware(
-      IpAddress source, Vrrp own, Map<String, String> written, Map<String, String> running) {
-    return written.entrySet().stream()
+      IpAddress source, Vrrp own, NodeConfigs written, Map<String, String> running) {
+    return written.nodes().stream()
         .anyMatch(
             member -> {
-              boolean runs = ConfigHash.of(member.getValue()).equals(running.get(member.getKey()));
-              return NodeConfig.read(member.getValue())
+              boolean runs = ConfigHash.of(written.text(member)).equals(running.get(member));
+              return written
+                  .of(member)
                   .vrrp(own.address())
                   .filter(peer -> peer.source().equals(source))
                   .filter(peer -> !runs || !peer.peers().contains(own.source()))

@@ -48,9 +48,7 @@ public final class WritesWhileContested {
       return Optional.empty();
     }
     // A configuration for kube-vip ends a keepalived, and cannot start one.
-    if (Peers.outdated(s)
-        .filter(node -> NodeConfig.read(Peers.wanted(s, node)).runsVrrp())
-        .isPresent()) {
+    if (Peers.outdated(s).filter(node -> s.wantedConfigs().of(node).runsVrrp()).isPresent()) {
       return Optional.of(new Wait(EndpointReason.WAITING_FOR_HOLDER, s.doubt()));
     }
     return Peers.joiner(s)
@@ -66,12 +64,12 @@ public final class WritesWhileContested {
   /** An address that the node does not run yet can wait. */
   private static boolean ignoresMember(RolloutState s, String node) {
     Set<IpAddress> members =
-        s.nodeConfigs().values().stream()
-            .flatMap(text -> NodeConfig.read(text).vrrp().stream())
+        s.nodeConfigs().stream()
+            .flatMap(config -> config.vrrp().stream())
             .map(Vrrp::source)
             .collect(Collectors.toSet());
-    NodeConfig written = NodeConfig.read(s.nodeConfigs().getOrDefault(node, ""));
-    return NodeConfig.read(Peers.wanted(s, node)).vrrp().stream()
+    NodeConfig written = s.nodeConfigs().of(node);
+    return s.wantedConfigs().of(node).vrrp().stream()
         .anyMatch(
             wanted ->
                 written

@@ -12,6 +12,7 @@ import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport.Vrrp;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.time.Instant;
 import java.util.List;
@@ -38,7 +39,10 @@ class EndpointFactsReaderTest {
   void addressInWrittenConfigurationIsServed(String written, boolean served) {
     assertThat(
             EndpointFactsReader.served(
-                List.of(VIP), List.of(written + "\n"), List.of(), EndpointView.NOTHING))
+                List.of(VIP),
+                NodeConfigs.read(Map.of("cp-1", written + "\n")),
+                List.of(),
+                EndpointView.NOTHING))
         .isEqualTo(served ? Set.of(VIP) : Set.of());
   }
 
@@ -49,7 +53,7 @@ class EndpointFactsReaderTest {
     var view = EndpointSamples.view(new NodeObservation("cp-1", report, Instant.EPOCH, 9));
 
     // Then
-    assertThat(EndpointFactsReader.served(List.of(VIP), List.of(), List.of(), view))
+    assertThat(EndpointFactsReader.served(List.of(VIP), NodeConfigs.NONE, List.of(), view))
         .containsExactly(VIP);
   }
 
@@ -89,7 +93,8 @@ class EndpointFactsReaderTest {
     var view = new EndpointView(Map.of(VIP, answer), Map.of(), List.of());
 
     // Then
-    assertThat(EndpointFactsReader.served(List.of(VIP), List.of(), List.of(), view)).isEmpty();
+    assertThat(EndpointFactsReader.served(List.of(VIP), NodeConfigs.NONE, List.of(), view))
+        .isEmpty();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,9 +48,10 @@ class DataPlanesTest {
         new NodeReport("cp-1", List.of(vrrp), null, Map.of(), List.of(), List.of(), true, null);
     var agents =
         new DataPlanes.Agents(
-            written.isEmpty()
-                ? Map.of()
-                : Map.of(written, "# mainstay instance address=" + VIP + "/32"),
+            NodeConfigs.read(
+                written.isEmpty()
+                    ? Map.of()
+                    : Map.of(written, "# mainstay instance address=" + VIP + "/32")),
             Map.of("cp-1", report),
             awaiting);
     var own =

@@ -21,6 +21,7 @@ import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.gate.DataPlaneImages;
 import dev.mainstay.operator.endpoint.gate.EndpointPolicy;
 import dev.mainstay.operator.status.Verdict;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.Nic;
@@ -135,7 +136,7 @@ class HostileSpecTest {
     var plan = Plans.first(spec, nodes);
     return HaproxyRenderer.render(plan)
         + new ServerList(plan.backends()).text()
-        + NodeTexts.of(plan, 1, Map.of(), true);
+        + NodeTexts.of(plan, 1, NodeConfigs.NONE, true);
   }
 
   /** Paths of all text fields. */

@@ -8,6 +8,7 @@ import dev.mainstay.operator.endpoint.dataplane.haproxy.HaproxyRenderer;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +47,12 @@ class NodeTextsTest {
   @Test
   void advertisementIntervalIsAtMostHalvedInOneStep() {
     // Given
-    Map<String, String> written = NodeTexts.of(plan("Relaxed"), 1, Map.of(), true);
+    Map<String, String> written = NodeTexts.of(plan("Relaxed"), 1, NodeConfigs.NONE, true);
     List<Integer> intervals = new ArrayList<>();
 
     // When
     for (int generation = 2; generation < 8; generation++) {
-      written = NodeTexts.of(plan("Fast"), generation, written, true);
+      written = NodeTexts.of(plan("Fast"), generation, NodeConfigs.read(written), true);
       intervals.add(interval(written.get("cp-1")));
     }
 
@@ -62,10 +63,10 @@ class NodeTextsTest {
   @Test
   void slowerProfileIsUsedAtOnce() {
     // Given
-    Map<String, String> written = NodeTexts.of(plan("Fast"), 1, Map.of(), true);
+    Map<String, String> written = NodeTexts.of(plan("Fast"), 1, NodeConfigs.NONE, true);
 
     // When
-    Map<String, String> next = NodeTexts.of(plan("Relaxed"), 2, written, false);
+    Map<String, String> next = NodeTexts.of(plan("Relaxed"), 2, NodeConfigs.read(written), false);
 
     // Then
     assertThat(interval(next.get("cp-2"))).isEqualTo(1000);
@@ -74,10 +75,10 @@ class NodeTextsTest {
   @Test
   void newGenerationAloneChangesNoFile() {
     // Given
-    Map<String, String> written = NodeTexts.of(plan("Balanced"), 1, Map.of(), true);
+    Map<String, String> written = NodeTexts.of(plan("Balanced"), 1, NodeConfigs.NONE, true);
 
     // When
-    Map<String, String> next = NodeTexts.of(plan("Balanced"), 2, written, true);
+    Map<String, String> next = NodeTexts.of(plan("Balanced"), 2, NodeConfigs.read(written), true);
 
     // Then
     assertThat(next).isEqualTo(written);
@@ -90,7 +91,7 @@ class NodeTextsTest {
 
     // When
     Map<String, String> texts =
-        NodeTexts.of(plan("failover: {preempt: true}", nodes), 1, Map.of(), true);
+        NodeTexts.of(plan("failover: {preempt: true}", nodes), 1, NodeConfigs.NONE, true);
 
     // Then
     assertThat(texts.get("cp-1")).contains("nopreempt").doesNotContain("preempt_delay");
@@ -109,7 +110,7 @@ class NodeTextsTest {
     var spec = Specs.of("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]");
 
     // When
-    Map<String, String> texts = NodeTexts.of(Plans.first(spec, nodes), 1, Map.of(), true);
+    Map<String, String> texts = NodeTexts.of(Plans.first(spec, nodes), 1, NodeConfigs.NONE, true);
 
     // Then
     assertThat(texts.get("cp-1").lines().map(String::strip))
@@ -133,7 +134,7 @@ class NodeTextsTest {
 
     // When
     EndpointPlan plan = plan("port: " + port, nodes);
-    Map<String, String> texts = NodeTexts.of(plan, 1, Map.of(), true);
+    Map<String, String> texts = NodeTexts.of(plan, 1, NodeConfigs.NONE, true);
 
     // Then
     assertThat(HaproxyRenderer.render(plan)).contains(bind + " ");
@@ -148,7 +149,7 @@ class NodeTextsTest {
 
     // When
     Map<String, String> texts =
-        NodeTexts.of(plan(spec, List.of(node("1", false))), 1, Map.of(), true);
+        NodeTexts.of(plan(spec, List.of(node("1", false))), 1, NodeConfigs.NONE, true);
 
     // Then
     assertThat(texts.get("cp-1").contains("# mainstay close-ipv4\n")).isEqualTo(closed);

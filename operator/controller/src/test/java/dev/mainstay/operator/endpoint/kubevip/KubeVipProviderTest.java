@@ -14,6 +14,7 @@ import dev.mainstay.operator.testing.Golden;
 import dev.mainstay.operator.vrrp.dataplane.NodeAgent;
 import dev.mainstay.operator.vrrp.dataplane.Workload;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutStep;
@@ -43,7 +44,7 @@ class KubeVipProviderTest {
     EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", 3);
 
     // When
-    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
+    Map<String, String> texts = NodeTexts.of(plan, 7, NodeConfigs.NONE, Map.of(), 23_800, 0);
 
     // Then
     Golden.of("children", "kube-vip-three-nodes").expect("cp-1.conf", texts.get("cp-1"));
@@ -56,7 +57,7 @@ class KubeVipProviderTest {
     EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}]", 1);
 
     // When
-    Map<String, String> texts = NodeTexts.of(plan, 7, Map.of(), Map.of(), 23_800, 0);
+    Map<String, String> texts = NodeTexts.of(plan, 7, NodeConfigs.NONE, Map.of(), 23_800, 0);
     Map<Component, Workload> workloads = provider.workloads(plan, texts, Plans.settings());
 
     // Then
@@ -111,7 +112,7 @@ class KubeVipProviderTest {
         plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", 2);
 
     // When
-    Map<String, String> written = NodeTexts.of(before, 1, Map.of(), Map.of(), 0, 0);
+    Map<String, String> written = NodeTexts.of(before, 1, NodeConfigs.NONE, Map.of(), 0, 0);
     EndpointPlan after = plan("virtualIPs: [{address: 198.51.100.100}]", 2);
 
     // Then
@@ -124,7 +125,7 @@ class KubeVipProviderTest {
   void switchoverPassesOnlyLeaseOfItsAddress() {
     // Given
     EndpointPlan plan = plan("virtualIPs: [{address: 192.0.2.100}, {address: 198.51.100.100}]", 2);
-    Map<String, String> texts = NodeTexts.of(plan, 1, Map.of(), Map.of(), 0, 0);
+    Map<String, String> texts = NodeTexts.of(plan, 1, NodeConfigs.NONE, Map.of(), 0, 0);
     var run =
         new SwitchoverRun(
             "cp-2", List.of("cp-1"), List.of("198.51.100.100"), "Requested", "", null, null, null);
@@ -172,8 +173,8 @@ class KubeVipProviderTest {
         Map.of(),
         Map.of(),
         "",
-        texts,
-        texts,
+        NodeConfigs.read(texts),
+        NodeConfigs.read(texts),
         holding);
   }
 
@@ -181,7 +182,9 @@ class KubeVipProviderTest {
     Map<Component, Workload> all =
         new TreeMap<>(
             provider.workloads(
-                plan, NodeTexts.of(plan, 2, written, Map.of(), 0, 0), Plans.settings()));
+                plan,
+                NodeTexts.of(plan, 2, NodeConfigs.read(written), Map.of(), 0, 0),
+                Plans.settings()));
     return all.entrySet().stream()
         .map(
             workload -> {

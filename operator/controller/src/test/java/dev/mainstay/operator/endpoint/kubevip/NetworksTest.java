@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.operator.endpoint.Plans;
 import dev.mainstay.operator.endpoint.Specs;
 import dev.mainstay.operator.protocol.net.IpAddress;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Candidate;
 import dev.mainstay.operator.vrrp.plan.VrrpPlan.Instance;
 import java.util.List;
@@ -38,7 +39,7 @@ class NetworksTest {
             Specs.with(""), instance(FIRST.toString(), first), instance(SECOND.toString(), second));
 
     // Then
-    assertThat(Networks.of(plan, List.of())).isEqualTo(Map.of(FIRST, 0, SECOND, network));
+    assertThat(Networks.of(plan, NodeConfigs.NONE)).isEqualTo(Map.of(FIRST, 0, SECOND, network));
   }
 
   private static Instance instance(String address, String places) {

@@ -11,6 +11,7 @@ import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.SwitchoverText;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
@@ -190,8 +191,8 @@ final class FakeCluster {
         rivals.isEmpty() ? Map.of() : Map.of(VIP, rivals),
         owned(),
         managed,
-        vrrp,
-        written,
+        NodeConfigs.read(vrrp),
+        NodeConfigs.read(written),
         Map.of(Component.VIP, vrrp.keySet()));
   }
 

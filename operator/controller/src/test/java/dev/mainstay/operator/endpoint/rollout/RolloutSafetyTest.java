@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
@@ -46,13 +47,16 @@ class RolloutSafetyTest {
           assertThat(participants(state)).as(what).anyMatch(n -> !n.equals(h.node()));
         }
         case RemoveConfig r -> {
-          assertThat(state.wantedConfigs()).as(what).doesNotContainKey(r.node()).isNotEmpty();
+          assertThat(state.wantedConfigs().texts())
+              .as(what)
+              .doesNotContainKey(r.node())
+              .isNotEmpty();
           // If another node has the same address, this node cannot hand over and may leave without
           // doing so.
           assertThat(state.soleHolders()).as(what).doesNotContain(r.node());
         }
         case WriteConfig w -> {
-          boolean starts = !state.nodeConfigs().containsKey(w.node()) && !state.atWork(w.node());
+          boolean starts = !state.nodeConfigs().has(w.node()) && !state.atWork(w.node());
           assertThat(starts && !state.contested().isEmpty())
               .as("one more node starts VRRP while two have the address: " + what)
               .isFalse();
@@ -73,8 +77,7 @@ class RolloutSafetyTest {
       RolloutState state = state(random);
       if (Rollout.agents(state) instanceof ReplacePod r) {
         assertThat(state.holders()).as("%s in %s", r, state).isEmpty();
-        assertThat(
-                state.nodeConfigs().containsKey(r.node()) && state.ready(Component.VIP, r.node()))
+        assertThat(state.nodeConfigs().has(r.node()) && state.ready(Component.VIP, r.node()))
             .as("%s in %s", r, state)
             .isFalse();
       }
@@ -131,13 +134,13 @@ class RolloutSafetyTest {
       return false;
     }
     boolean heard = s.nodes().get(pod.node()).configHash().isPresent();
-    boolean member = s.nodeConfigs().containsKey(pod.node());
+    boolean member = s.nodeConfigs().has(pod.node());
     return !pod.ready() || (heard && member && !s.participates(pod.node()));
   }
 
   private static List<String> others(RolloutState s, String node) {
-    return s.nodeConfigs().keySet().stream()
-        .filter(n -> s.wantedConfigs().containsKey(n) && !n.equals(node))
+    return s.nodeConfigs().nodes().stream()
+        .filter(n -> s.wantedConfigs().has(n) && !n.equals(node))
         .toList();
   }
 
@@ -236,8 +239,8 @@ class RolloutSafetyTest {
         split && holders.size() > 1 ? Map.of(FakeCluster.VIP, holders) : Map.of(),
         Map.of(),
         "",
-        wanted,
-        written,
+        NodeConfigs.read(wanted),
+        NodeConfigs.read(written),
         Map.of(Component.VIP, wanted.keySet()));
   }
 

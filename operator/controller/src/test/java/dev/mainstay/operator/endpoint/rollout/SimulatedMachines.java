@@ -15,6 +15,7 @@ import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
@@ -234,8 +235,10 @@ final class SimulatedMachines {
             pods.add(new Pod(component, machine.name, "pod", template, works, works, false, ""));
           });
     }
-    Map<String, String> wanted = NodeTexts.of(plan, 1, written, true);
-    wanted.replaceAll((node, text) -> VacantAddresses.stillYielding(node, text, written, running));
+    Map<String, String> wanted = NodeTexts.of(plan, 1, NodeConfigs.read(written), true);
+    wanted.replaceAll(
+        (node, text) ->
+            VacantAddresses.stillYielding(node, text, NodeConfigs.read(written), running));
     Set<String> holders = holders().stream().map(holder -> holder.name).collect(Collectors.toSet());
     return new RolloutState(
         "ControlPlaneEndpoint main",
@@ -251,8 +254,8 @@ final class SimulatedMachines {
         holders.size() > 1 ? Map.of(VIP, holders) : Map.of(),
         Map.of(),
         "",
-        wanted,
-        written,
+        NodeConfigs.read(wanted),
+        NodeConfigs.read(written),
         Map.of(Component.VIP, wanted.keySet()));
   }
 }

@@ -2,6 +2,7 @@ package dev.mainstay.operator.endpoint.rollout;
 
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.vrrp.plan.Component;
+import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.rollout.RolloutState;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Node;
 import dev.mainstay.operator.vrrp.rollout.RolloutState.Pod;
@@ -49,8 +50,8 @@ final class ThreeNodes {
         contested,
         Map.of(),
         "",
-        texts,
-        written,
+        NodeConfigs.read(texts),
+        NodeConfigs.read(written),
         holding);
   }
 

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -251,11 +250,6 @@ public record NodeConfig(
    */
   public static NodeConfig read(String text) {
     return NodeConfigReader.read(text);
-  }
-
-  /** Whether any of these texts has such a configuration. */
-  public static boolean any(Collection<String> texts, Predicate<NodeConfig> such) {
-    return texts.stream().map(NodeConfig::read).anyMatch(such);
   }
 
   /** Throws IllegalArgumentException if the values cannot form a correct configuration. */
