@@ -1,6 +1,6 @@
 package dev.mainstay.operator.runtime;
 
-import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
+import dev.mainstay.operator.endpoint.EndpointDependencies;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.backup.io.BackupController;
 import dev.mainstay.operator.etcd.backup.io.KubeBackupPods;

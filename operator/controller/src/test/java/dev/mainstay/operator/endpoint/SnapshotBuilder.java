@@ -19,6 +19,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView.AddressView;
 import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PortCheck;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.plan.AllocationCheck;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
 import dev.mainstay.operator.endpoint.plan.SpecValues;
 import dev.mainstay.operator.kube.Labels;
@@ -33,6 +34,8 @@ import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
 import dev.mainstay.operator.vrrp.plan.NodeFacts.AgentFacts;
+import dev.mainstay.operator.vrrp.plan.PoolClaims;
+import dev.mainstay.operator.vrrp.plan.SlotAllocator;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -45,6 +48,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -370,9 +374,12 @@ public final class SnapshotBuilder {
         served,
         planes,
         allocation,
-        new Verdict.Allow(),
-        Set.of(),
-        leftovers,
+        new AllocationCheck(
+            endpoint.getMetadata().getName(),
+            new SlotAllocator(Optional.of(allocation), Optional.empty(), Map.of()),
+            Map.of(),
+            leftovers),
+        new PoolClaims(Map.of()),
         new NodeRemovalCheck(Set.of(), missing, new Verdict.Allow()),
         view,
         Holders.of(addresses, nodes.keySet(), view, now, "observer", Map.of(), leases),

@@ -25,7 +25,6 @@ import dev.mainstay.operator.kube.Node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.dataplane.ConfigMaps;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
@@ -184,9 +183,8 @@ public final class EndpointFactsReader {
     ClusterFacts.Facts facts = cluster.facts().now(sources::keptPort);
     List<NamedServer> servers = cluster.servers().now();
     List<ConfigMap> allConfigMaps = sources.configMaps.list(c -> true).toList();
-    var pools = PoolClaims.of(allConfigMaps);
     List<IpAddress> unserved = addresses.stream().filter(a -> !served.contains(a)).toList();
-    AllocationCheck numbers =
+    AllocationCheck claims =
         allocations.numbers(
             endpoint,
             allConfigMaps,
@@ -199,11 +197,11 @@ public final class EndpointFactsReader {
                 names(view, servers),
                 Set.copyOf(unserved),
                 endpoint.getSpec().port(),
-                numbers.slots().portsToTry()));
+                claims.slots().portsToTry()));
     DataPlanes planes = RunningConfigs.of(name, sources, written, view, now, memory.idle);
     Allocation previous =
         RunningConfigs.inUse(
-            numbers.slots().allocation(found.listening()), planes, endpoint, !pods.isEmpty());
+            claims.slots().allocation(found.listening()), planes, endpoint, !pods.isEmpty());
     return new EndpointFacts(
         endpoint,
         now,
@@ -224,11 +222,8 @@ public final class EndpointFactsReader {
         served,
         planes,
         previous,
-        Verdict.strictest(
-            List.of(
-                numbers.mayBeGiven(addresses, found.listening()), pools.leaveFree(name, unserved))),
-        pools.routerIdsAnd(numbers.slots().foreignRouterIds()),
-        numbers.leftovers(),
+        claims,
+        PoolClaims.of(allConfigMaps),
         departures.of(name, previous, nodes, labels, memory.leaving),
         view,
         Holders.of(

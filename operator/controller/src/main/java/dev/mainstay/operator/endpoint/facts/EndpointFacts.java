@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.observe.EndpointView;
 import dev.mainstay.operator.endpoint.observe.NodeObservation;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.endpoint.observe.Transition;
+import dev.mainstay.operator.endpoint.plan.AllocationCheck;
 import dev.mainstay.operator.endpoint.plan.EndpointPlan;
 import dev.mainstay.operator.endpoint.plan.EndpointPlanner;
 import dev.mainstay.operator.endpoint.plan.Leftovers;
@@ -21,11 +22,11 @@ import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.status.Layout;
-import dev.mainstay.operator.status.Verdict;
 import dev.mainstay.operator.vrrp.plan.Allocation;
 import dev.mainstay.operator.vrrp.plan.Component;
 import dev.mainstay.operator.vrrp.plan.NodeConfigs;
 import dev.mainstay.operator.vrrp.plan.NodeFacts;
+import dev.mainstay.operator.vrrp.plan.PoolClaims;
 import dev.mainstay.operator.vrrp.plan.VirtualAddress;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -45,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * Everything that one reconcile knows. It is collected once, so all checks and conditions describe
  * the same moment.
  *
- * @param now time of the reconcile; code that evaluates this snapshot does not read the clock
+ * @param now time of the reconcile; code that evaluates these facts does not read the clock
  * @param nodes selected nodes by name
  * @param refusals by component, why the API server refuses its pods; asked only while one is
  *     missing
@@ -55,10 +56,9 @@ import org.jspecify.annotations.Nullable;
  *     same name began it
  * @param planes what runs, which may differ from the spec
  * @param allocation what the endpoint was given before; its slot is -1 if none is free
- * @param numbers whether it has ports and router ids, or may be given them
- * @param foreignRouterIds router ids of other endpoints
- * @param leftovers data planes of deleted endpoints, which still serve their addresses
- * @param shrink which nodes have left
+ * @param claims the ports and router ids of all endpoints
+ * @param pools the addresses and router ids of the pools
+ * @param departures which nodes have left
  * @param moves of the virtual IPs, as all replicas saw them
  * @param former nodes that have virtual IPs which no keepalived of ours holds
  */
@@ -75,10 +75,9 @@ public record EndpointFacts(
     Set<IpAddress> served,
     DataPlanes planes,
     Allocation allocation,
-    Verdict numbers,
-    Set<Integer> foreignRouterIds,
-    Leftovers leftovers,
-    NodeRemovalCheck shrink,
+    AllocationCheck claims,
+    PoolClaims pools,
+    NodeRemovalCheck departures,
     EndpointView view,
     Holders holders,
     List<Transition> moves,
@@ -170,8 +169,13 @@ public record EndpointFacts(
         nodeFacts(),
         cluster.apiPort(),
         allocation,
-        shrink.gone(),
-        foreignRouterIds);
+        departures.gone(),
+        pools.routerIdsAnd(claims.slots().foreignRouterIds()));
+  }
+
+  /** Data planes of deleted endpoints, which still serve their addresses. */
+  public Leftovers leftovers() {
+    return claims.leftovers();
   }
 
   /** By selected node, its address; empty text if the Node names none. */

@@ -45,7 +45,7 @@ final class NodePolicy {
    * they have a place in VRRP and their Node names no address.
    */
   private static Set<String> missing(EndpointFacts facts) {
-    Set<String> missing = new TreeSet<>(facts.shrink().unconfirmed());
+    Set<String> missing = new TreeSet<>(facts.departures().unconfirmed());
     facts.nodeFacts().stream()
         .filter(node -> node.address() == null && facts.allocation().seats(node.name()))
         .forEach(node -> missing.add(node.name()));

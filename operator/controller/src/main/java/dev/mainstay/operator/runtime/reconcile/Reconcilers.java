@@ -1,7 +1,8 @@
 package dev.mainstay.operator.runtime.reconcile;
 
 import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler;
-import dev.mainstay.operator.endpoint.ControlPlaneEndpointReconciler.EndpointDependencies;
+import dev.mainstay.operator.endpoint.EndpointDependencies;
+import dev.mainstay.operator.endpoint.EndpointParts;
 import dev.mainstay.operator.etcd.EtcdTopologyReconciler;
 import dev.mainstay.operator.etcd.drain.io.DrainGuard;
 import dev.mainstay.operator.kube.PeriodicTask;
@@ -75,7 +76,7 @@ public final class Reconcilers implements AutoCloseable {
                                 .log("informer stopped");
                           }
                         }));
-    operator.register(new ControlPlaneEndpointReconciler(endpoint));
+    operator.register(new ControlPlaneEndpointReconciler(EndpointParts.of(endpoint)));
     operator.register(etcd);
     // The Secret must exist before the pods that mount it. Otherwise the kubelet tries again only
     // after a minute. The first reconcile must also know whether it was refused.
