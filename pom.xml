@@ -49,6 +49,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
+    <record-builder.version>53</record-builder.version>
     <jspecify.version>1.0.1</jspecify.version>
     <aws-sdk.version>2.61.10</aws-sdk.version>
     <jagged.version>1.0.0</jagged.version>

@@ -8,12 +8,14 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the operator observed, and when. Times are RFC 3339 in UTC. */
 @SchemaCustomizer(value = ListMap.class, input = "addresses=address,nodes=name,conditions=type")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record AddressPoolStatus(
     @Min(-1)
         @Max(9007199254740991L)
@@ -44,31 +46,11 @@ public record AddressPoolStatus(
         @Nullable List<Warning> warnings) {
   /** Returns a copy with these warnings. */
   public AddressPoolStatus withWarnings(@Nullable List<Warning> all) {
-    return new AddressPoolStatus(
-        observedGeneration,
-        used,
-        free,
-        readyNodes,
-        statusPort,
-        addresses,
-        nodes,
-        conditions,
-        probe,
-        all);
+    return AddressPoolStatusBuilder.builder(this).warnings(all).build();
   }
 
   public AddressPoolStatus with(@Nullable Probe time) {
-    return new AddressPoolStatus(
-        observedGeneration,
-        used,
-        free,
-        readyNodes,
-        statusPort,
-        addresses,
-        nodes,
-        conditions,
-        time,
-        warnings);
+    return AddressPoolStatusBuilder.builder(this).probe(time).build();
   }
 
   /** One address in use. */

@@ -8,11 +8,13 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the backup pods have reported. The files on the nodes are the truth, and renew it. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record BackupStatus(
     @Required
         @Size(max = 600)
@@ -54,20 +56,7 @@ public record BackupStatus(
   }
 
   public BackupStatus withExtraTime(@Nullable String time) {
-    return new BackupStatus(
-        folder,
-        intervalMinutes,
-        last,
-        offsite,
-        nodes,
-        runningOn,
-        failure,
-        offsiteFailure,
-        comparison,
-        request,
-        oldestTime,
-        uploadingSince,
-        time);
+    return BackupStatusBuilder.builder(this).extraTime(time).build();
   }
 
   /** A backup that was restored and compared with the live cluster. */
@@ -134,6 +123,7 @@ public record BackupStatus(
 
   /** The backups on one node. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
+  @RecordBuilder
   public record NodeBackups(
       @Required @Size(max = 253) @JsonPropertyDescription("Name of the node.") String name,
       @Required

@@ -8,12 +8,14 @@ import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the operator observed, and when. Times are RFC 3339 in UTC. */
 @SchemaCustomizer(value = ListMap.class, input = "virtualIPs=address,nodes=name,conditions=type")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record ControlPlaneEndpointStatus(
     @Min(-1)
         @Max(9007199254740991L)
@@ -56,38 +58,12 @@ public record ControlPlaneEndpointStatus(
 
   /** Returns a copy with these warnings. */
   public ControlPlaneEndpointStatus withWarnings(@Nullable List<Warning> all) {
-    return new ControlPlaneEndpointStatus(
-        observedGeneration,
-        endpoint,
-        holder,
-        readyNodes,
-        backends,
-        virtualIPs,
-        nodes,
-        ports,
-        failover,
-        switchover,
-        conditions,
-        probe,
-        all);
+    return ControlPlaneEndpointStatusBuilder.builder(this).warnings(all).build();
   }
 
   /** Returns a copy with these conditions and this time of observation. */
   public ControlPlaneEndpointStatus with(@Nullable List<Condition> others, @Nullable Probe time) {
-    return new ControlPlaneEndpointStatus(
-        observedGeneration,
-        endpoint,
-        holder,
-        readyNodes,
-        backends,
-        virtualIPs,
-        nodes,
-        ports,
-        failover,
-        switchover,
-        others,
-        time,
-        warnings);
+    return ControlPlaneEndpointStatusBuilder.builder(this).conditions(others).probe(time).build();
   }
 
   /** When the operator last checked what the status says. */

@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
     value = ListMap.class,
     input = "members=id,failureDomains=name,orphanMembers=id,conditions=type")
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record EtcdTopologyStatus(
     @Min(-1)
         @Max(9007199254740991L)
@@ -89,87 +91,36 @@ public record EtcdTopologyStatus(
 
   /** Returns a copy with this state of the protections. */
   public EtcdTopologyStatus withProtection(@Nullable ProtectionStatus state) {
-    return with(
-        disruption,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        warnings,
-        restore,
-        state);
+    return EtcdTopologyStatusBuilder.builder(this).protection(state).build();
   }
 
   /** Returns a copy with these warnings. */
   public EtcdTopologyStatus withWarnings(@Nullable List<Warning> all) {
-    return with(
-        disruption,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        all,
-        restore,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this).warnings(all).build();
   }
 
   /** Returns a copy with this record of a restore. */
   public EtcdTopologyStatus withRestore(@Nullable RestoreStatus last) {
-    return with(
-        disruption,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        warnings,
-        last,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this).restore(last).build();
   }
 
   /** Returns a copy with these repairs. */
   public EtcdTopologyStatus withRepairs(@Nullable RepairStatus done) {
-    return with(
-        disruption,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        done,
-        warnings,
-        restore,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this).repairs(done).build();
   }
 
   /** Returns a copy with these backups, and with these conditions in place of its own. */
   public EtcdTopologyStatus withBackup(
       @Nullable BackupStatus backups, @Nullable List<Condition> allConditions) {
-    return with(
-        disruption,
-        allConditions,
-        plannedActions,
-        recoveryPlan,
-        backups,
-        repairs,
-        warnings,
-        restore,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this)
+        .conditions(allConditions)
+        .backup(backups)
+        .build();
   }
 
   /** Returns a copy with this answer about the nodes that may be taken down. */
   public EtcdTopologyStatus withDisruption(@Nullable Disruption answer) {
-    return with(
-        answer,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        warnings,
-        restore,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this).disruption(answer).build();
   }
 
   /** The field {@code disruption.guard}; null if either is absent. */
@@ -180,44 +131,10 @@ public record EtcdTopologyStatus(
   /** Returns a copy with these planned actions and this recovery plan. */
   public EtcdTopologyStatus withAdvice(
       @Nullable List<PlannedAction> actions, @Nullable RecoveryPlan recovery) {
-    return with(
-        disruption, conditions, actions, recovery, backup, repairs, warnings, restore, protection);
-  }
-
-  private EtcdTopologyStatus with(
-      @Nullable Disruption disruption,
-      @Nullable List<Condition> conditions,
-      @Nullable List<PlannedAction> plannedActions,
-      @Nullable RecoveryPlan recoveryPlan,
-      @Nullable BackupStatus backup,
-      @Nullable RepairStatus repairs,
-      @Nullable List<Warning> warnings,
-      @Nullable RestoreStatus restore,
-      @Nullable ProtectionStatus protection) {
-    return new EtcdTopologyStatus(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum,
-        leader,
-        members,
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption,
-        probe,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        warnings,
-        restore,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this)
+        .plannedActions(actions)
+        .recoveryPlan(recovery)
+        .build();
   }
 
   /**
@@ -225,30 +142,13 @@ public record EtcdTopologyStatus(
    * the times of the last answers.
    */
   public EtcdTopologyStatus withoutReadings() {
-    return new EtcdTopologyStatus(
-        observedGeneration,
-        state,
-        summary,
-        quorumText,
-        clusterId,
-        etcdVersion,
-        quorum == null ? null : quorum.withoutReadings(),
-        leader,
-        members == null ? null : members.stream().map(MemberStatus::withoutReadings).toList(),
-        failureDomains,
-        orphanMembers,
-        nodesWithoutMember,
-        disruption == null ? null : disruption.withoutReadings(),
-        null,
-        history,
-        conditions,
-        plannedActions,
-        recoveryPlan,
-        backup,
-        repairs,
-        warnings,
-        restore,
-        protection);
+    return EtcdTopologyStatusBuilder.builder(this)
+        .quorum(quorum == null ? null : quorum.withoutReadings())
+        .members(
+            members == null ? null : members.stream().map(MemberStatus::withoutReadings).toList())
+        .disruption(disruption == null ? null : disruption.withoutReadings())
+        .probe(null)
+        .build();
   }
 
   /** Ordered by urgency, lowest first. Unknown is an exception: it says nothing about etcd. */

@@ -7,11 +7,13 @@ import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One member of etcd's member list. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
+@RecordBuilder
 public record MemberStatus(
     @Required @Pattern("^[0-9a-f]{16}$") @JsonPropertyDescription("ID of the member.") String id,
     @Size(max = 253) @JsonPropertyDescription("Name of the member.") @Nullable String name,
@@ -64,28 +66,12 @@ public record MemberStatus(
         @Nullable String message) {
 
   MemberStatus withoutReadings() {
-    return new MemberStatus(
-        id,
-        name,
-        node,
-        role,
-        voter,
-        health,
-        ifLost,
-        safeToDisrupt,
-        zone,
-        version,
-        alarms,
-        raftLag,
-        null,
-        null,
-        null,
-        peerURLs,
-        clientURLs,
-        certNotAfter,
-        null,
-        lastTransitionTime,
-        message);
+    return MemberStatusBuilder.builder(this)
+        .dbSizeMiB(null)
+        .inUsePercent(null)
+        .quotaPercent(null)
+        .lastSeen(null)
+        .build();
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
+import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatusBuilder;
 import dev.mainstay.operator.endpoint.facts.EndpointFacts;
 import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Timer;
@@ -236,8 +237,7 @@ public final class Reporter {
   private static ControlPlaneEndpointStatus withConditions(
       @Nullable ControlPlaneEndpointStatus old, List<Condition> conditions) {
     return old == null
-        ? new ControlPlaneEndpointStatus(
-            null, null, null, null, null, null, null, null, null, null, conditions, null, null)
+        ? ControlPlaneEndpointStatusBuilder.builder().conditions(conditions).build()
         : old.with(conditions, old.probe());
   }
 

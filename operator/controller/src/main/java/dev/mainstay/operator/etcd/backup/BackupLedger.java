@@ -8,6 +8,8 @@ import dev.mainstay.api.v1alpha1.BackupStatus.Failure;
 import dev.mainstay.api.v1alpha1.BackupStatus.Keys;
 import dev.mainstay.api.v1alpha1.BackupStatus.NodeBackups;
 import dev.mainstay.api.v1alpha1.BackupStatus.Upload;
+import dev.mainstay.api.v1alpha1.BackupStatusBuilder;
+import dev.mainstay.api.v1alpha1.BackupStatusNodeBackupsBuilder;
 import dev.mainstay.operator.etcd.backup.Outcome.Problem;
 import dev.mainstay.operator.protocol.backup.KeyChange;
 import dev.mainstay.operator.protocol.backup.SendResult;
@@ -27,8 +29,7 @@ public final class BackupLedger {
 
   /** The status before the first pod. */
   public static BackupStatus empty(String folder) {
-    return new BackupStatus(
-        folder, 0, null, null, List.of(), null, null, null, null, null, null, null, null);
+    return BackupStatusBuilder.builder().folder(folder).nodes(List.of()).build();
   }
 
   /**
@@ -112,24 +113,7 @@ public final class BackupLedger {
   public static BackupStatus withUnusableImage(
       BackupStatus status, Task task, String time, String image) {
     NodeBackups old = known(status, task, time);
-    var node =
-        new NodeBackups(
-            old.name(),
-            old.checkedTime(),
-            old.attemptTime(),
-            old.count(),
-            old.newest(),
-            old.problem(),
-            old.oldestTime(),
-            old.provenTools(),
-            image,
-            old.problemDetails(),
-            old.clusterId(),
-            old.oldData(),
-            old.historyLimited(),
-            old.keys(),
-            old.newerSecret(),
-            old.certificates());
+    var node = BackupStatusNodeBackupsBuilder.builder(old).unusableImage(image).build();
     return with(status, node, status.failure(), status.comparison());
   }
 
@@ -164,23 +148,7 @@ public final class BackupLedger {
         .filter(n -> n.name().equals(task.node()))
         .findFirst()
         .orElse(
-            new NodeBackups(
-                task.node(),
-                time,
-                null,
-                0,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null,
-                null));
+            BackupStatusNodeBackupsBuilder.builder().name(task.node()).checkedTime(time).build());
   }
 
   private static @Nullable Backup newest(List<NodeBackups> nodes, Instant now) {

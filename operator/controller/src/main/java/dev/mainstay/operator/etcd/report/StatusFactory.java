@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.Condition;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.Probe;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatusBuilder;
 import dev.mainstay.api.v1alpha1.GuardStatus;
 import dev.mainstay.api.v1alpha1.QuorumStatus;
 import dev.mainstay.api.v1alpha1.RestoreStatus;
@@ -250,30 +251,24 @@ public final class StatusFactory {
     var members = new MemberStatuses(view, disruption, before);
     List<Condition> conditions =
         Conditions.of(set(before, generation), view, disruption, paused, summary);
-    return new EtcdTopologyStatus(
-        generation,
-        view.state(),
-        summary,
-        view.quorum().map(q -> q.participating() + "/" + q.voters()).orElse(null),
-        clusterId(view),
-        Summary.lowestVersion(view),
-        quorum(view),
-        members.leader(),
-        members.members(),
-        members.zones(),
-        members.orphans(),
-        members.nodesWithoutMember(),
-        disruption.toStatus(seen.time().plus(VALID_FOR)),
-        new Probe(Timestamps.format(seen.time())),
-        History.naming(view.restore(), history),
-        conditions,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return EtcdTopologyStatusBuilder.builder()
+        .observedGeneration(generation)
+        .state(view.state())
+        .summary(summary)
+        .quorumText(view.quorum().map(q -> q.participating() + "/" + q.voters()).orElse(null))
+        .clusterId(clusterId(view))
+        .etcdVersion(Summary.lowestVersion(view))
+        .quorum(quorum(view))
+        .leader(members.leader())
+        .members(members.members())
+        .failureDomains(members.zones())
+        .orphanMembers(members.orphans())
+        .nodesWithoutMember(members.nodesWithoutMember())
+        .disruption(disruption.toStatus(seen.time().plus(VALID_FOR)))
+        .probe(new Probe(Timestamps.format(seen.time())))
+        .history(History.naming(view.restore(), history))
+        .conditions(conditions)
+        .build();
   }
 
   private EtcdTopologyStatus stale(
@@ -306,30 +301,18 @@ public final class StatusFactory {
       long generation,
       boolean paused) {
     Disruption disruption = Disruption.unknown(summary);
-    return new EtcdTopologyStatus(
-        generation,
-        State.Unknown,
-        summary,
-        null,
-        clusterId,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        disruption.toStatus(null),
-        probe,
-        before == null ? null : before.history(),
-        Conditions.unknown(set(before, generation), reason, disruption, stalled, paused, summary),
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
+    return EtcdTopologyStatusBuilder.builder()
+        .observedGeneration(generation)
+        .state(State.Unknown)
+        .summary(summary)
+        .clusterId(clusterId)
+        .disruption(disruption.toStatus(null))
+        .probe(probe)
+        .history(before == null ? null : before.history())
+        .conditions(
+            Conditions.unknown(
+                set(before, generation), reason, disruption, stalled, paused, summary))
+        .build();
   }
 
   private ConditionSet set(@Nullable EtcdTopologyStatus before, long generation) {
