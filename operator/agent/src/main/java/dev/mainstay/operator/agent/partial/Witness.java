@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.partial;
 
+import dev.mainstay.operator.protocol.lines.Lines;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -13,8 +14,7 @@ import java.util.TreeMap;
  * @param source its own address there
  */
 record Witness(IpAddress source, Fitness fitness, Map<IpAddress, Reach> peers) {
-  private static final String FIRST = "mainstay-witness 1\n";
-  private static final String END = "end\n";
+  private static final String FIRST = "mainstay-witness 1";
 
   /** Whether clients would be better off with this node. */
   enum Fitness {
@@ -41,35 +41,33 @@ record Witness(IpAddress source, Fitness fitness, Map<IpAddress, Reach> peers) {
 
   /** {@code padding}: a word that readers ignore. */
   static String page(List<Witness> views, String padding) {
-    var page = new StringBuilder(FIRST);
+    var page = new StringBuilder();
     for (Witness view : views) {
       page.append("view ").append(view.source).append(' ').append(view.fitness);
       new TreeMap<>(view.peers)
           .forEach((peer, reach) -> page.append(' ').append(peer).append(' ').append(reach));
       page.append('\n');
     }
-    return page.append(padding).append('\n').append(END).toString();
+    return Lines.text(FIRST, page.append(padding).append('\n'));
   }
 
   /** Accepts every text. What a newer agent may add accuses nobody. */
   static List<Witness> parse(String page) {
-    if (!page.startsWith(FIRST) || !page.endsWith(END)) {
-      return List.of();
-    }
-    return page.lines()
-        .map(line -> List.of(line.split(" ", -1)))
-        .filter(words -> words.size() >= 3 && words.getFirst().equals("view"))
-        .flatMap(words -> IpAddress.parse(words.get(1)).map(source -> view(source, words)).stream())
+    return Lines.of(Lines.parse(FIRST, page).orElse(List.of()), "view")
+        .map(Lines.Line::words)
+        .filter(words -> words.size() >= 2)
+        .flatMap(
+            words -> IpAddress.parse(words.getFirst()).map(source -> view(source, words)).stream())
         .toList();
   }
 
   private static Witness view(IpAddress source, List<String> words) {
     Map<IpAddress, Reach> peers = new HashMap<>();
-    for (int at = 3; at + 1 < words.size(); at += 2) {
+    for (int at = 2; at + 1 < words.size(); at += 2) {
       Reach reach = named(words.get(at + 1), Reach.UNSURE);
       IpAddress.parse(words.get(at)).ifPresent(peer -> peers.put(peer, reach));
     }
-    return new Witness(source, named(words.get(2), Fitness.UNFIT), peers);
+    return new Witness(source, named(words.get(1), Fitness.UNFIT), peers);
   }
 
   private static <T extends Enum<T>> T named(String word, T otherwise) {

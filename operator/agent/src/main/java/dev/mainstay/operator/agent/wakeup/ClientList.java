@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.wakeup;
 
+import dev.mainstay.operator.protocol.lines.Lines;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -22,8 +23,7 @@ record ClientList(IpAddress address, boolean held, Clients clients) {
   /** The limit of spec.virtualIPs. */
   private static final int MOST_ADDRESSES = 8;
 
-  private static final String FIRST_LINE = "mainstay-clients 1\n";
-  private static final String LAST_LINE = "end\n";
+  private static final String FIRST_LINE = "mainstay-clients 1";
   private static final String HELD = "held";
   private static final String RELEASED = "released";
 
@@ -32,45 +32,36 @@ record ClientList(IpAddress address, boolean held, Clients clients) {
    * for IPv6, because a node gets only the lists of the family in which it asks.
    */
   static String format(List<ClientList> lists) {
-    var text = new StringBuilder(FIRST_LINE);
+    var lines = new StringBuilder();
     for (ClientList list : lists) {
-      text.append(list.address)
-          .append(' ')
-          .append(list.held ? HELD : RELEASED)
-          .append(' ')
-          .append(Base64.getEncoder().encodeToString(list.clients.bytes()))
-          .append('\n');
+      String clients = Base64.getEncoder().encodeToString(list.clients.bytes());
+      lines.append(Lines.words(list.address, list.held ? HELD : RELEASED, clients));
     }
-    return text.append(LAST_LINE).toString();
+    return Lines.text(FIRST_LINE, lines);
   }
 
-  /**
-   * Empty if the page is cut off, too long or in another format. A line for something that is no
-   * address is left out.
-   */
+  /** Empty if the page is cut off, too long or damaged. The kind of a line is its address. */
   static Optional<List<ClientList>> parse(String page) {
-    if (!page.startsWith(FIRST_LINE) || !page.endsWith("\n" + LAST_LINE)) {
-      return Optional.empty();
-    }
-    String body = page.substring(FIRST_LINE.length(), page.length() - LAST_LINE.length());
+    return Lines.parse(FIRST_LINE, page).flatMap(ClientList::lists);
+  }
+
+  private static Optional<List<ClientList>> lists(List<Lines.Line> lines) {
     List<ClientList> lists = new ArrayList<>();
-    List<String> lines = body.lines().limit(MOST_ADDRESSES + 1).toList();
-    for (String line : lines) {
-      String[] words = line.split(" ", 4);
-      if (words.length != 3 || !(words[1].equals(HELD) || words[1].equals(RELEASED))) {
+    for (Lines.Line line : lines) {
+      IpAddress address = IpAddress.parse(line.kind()).orElse(null);
+      if (address == null) {
+        continue;
+      }
+      List<String> words = line.words();
+      boolean known = words.size() == 2 && List.of(HELD, RELEASED).contains(words.getFirst());
+      Optional<Clients> clients = known ? clients(address, words.getLast()) : Optional.empty();
+      if (clients.isEmpty() || lists.size() == MOST_ADDRESSES) {
         return Optional.empty();
       }
-      Optional<IpAddress> address = IpAddress.parse(words[0]);
-      if (address.isPresent()) {
-        Optional<Clients> clients = clients(address.get(), words[2]);
-        if (clients.isEmpty()) {
-          return Optional.empty();
-        }
-        lists.add(new ClientList(address.get(), words[1].equals(HELD), clients.get()));
-      }
+      lists.add(new ClientList(address, words.getFirst().equals(HELD), clients.get()));
     }
-    int total = lists.stream().mapToInt(list -> list.clients.size()).sum();
-    return total > LIMIT || lines.size() > MOST_ADDRESSES ? Optional.empty() : Optional.of(lists);
+    return Optional.of(lists)
+        .filter(all -> all.stream().mapToInt(one -> one.clients.size()).sum() <= LIMIT);
   }
 
   private static Optional<Clients> clients(IpAddress address, String base64) {

@@ -88,6 +88,12 @@ class ExclusionWatchTest {
   }
 
   @Test
+  void lineOfAnotherKindIsIgnored() {
+    assertThat(ExcludedNodes.parse("mainstay-excluded 1\nnew 1\nnode cp-3\nend\n"))
+        .contains(new ExcludedNodes(Set.of("cp-3")));
+  }
+
+  @Test
   void newLoadBalancerIsToldAgain() {
     // Given
     excludeThirdNode();

@@ -9,6 +9,7 @@ import dev.mainstay.operator.endpoint.plan.EndpointPlan.Backend;
 import dev.mainstay.operator.kube.Names;
 import dev.mainstay.operator.protocol.config.ConfigHash;
 import dev.mainstay.operator.protocol.config.ConfigWriter;
+import dev.mainstay.operator.protocol.lines.Lines;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.report.NodeReport;
 import dev.mainstay.operator.vrrp.dataplane.ChildSettings;
@@ -71,7 +72,7 @@ public record ServerList(List<Backend> servers) {
   }
 
   public String text() {
-    return "mainstay-servers 1\nid %s\n%send\n".formatted(id(), lines());
+    return Lines.text("mainstay-servers 1", Lines.words("id", id()) + lines());
   }
 
   private String lines() {

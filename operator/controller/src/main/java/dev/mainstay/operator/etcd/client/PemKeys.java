@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /**
  * Reads private keys in all formats that are usual for etcd: PKCS#1 from kubeadm, SEC1 from k3s and
  * RKE2, and PKCS#8 from cert-manager. The JDK and gRPC read only PKCS#8. The older formats are
- * wrapped into it (RFC 5208), which needs no library.
+ * wrapped into it (RFC 5208), which needs no library: Fabric8's reader allocates whatever length a
+ * damaged key claims, and Bouncy Castle adds 18 MiB to the operator.
  */
 final class PemKeys {
   private static final Pattern BLOCK =

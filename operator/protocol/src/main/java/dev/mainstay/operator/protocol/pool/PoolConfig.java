@@ -1,7 +1,8 @@
 package dev.mainstay.operator.protocol.pool;
 
-import static dev.mainstay.operator.protocol.pool.Lines.pair;
+import static dev.mainstay.operator.protocol.lines.Lines.pair;
 
+import dev.mainstay.operator.protocol.lines.Lines;
 import dev.mainstay.operator.protocol.net.AddressSet;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.ArrayList;

@@ -1,11 +1,12 @@
 package dev.mainstay.operator.protocol.report;
 
+import dev.mainstay.operator.protocol.lines.Lines;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The nodes whose etcd member belongs to another cluster than the majority's. Their API servers
@@ -25,35 +26,24 @@ public record ExcludedNodes(Set<String> names) {
           + " Then let its member join again with empty data: docs/alerts.md#mainstayetcdsplitbrain";
 
   private static final String FIRST_LINE = "mainstay-excluded 1";
-  private static final String LAST_LINE = "end";
-  private static final String NODE = "node ";
-  private static final Pattern LINE = Pattern.compile(NODE + "[a-z0-9.-]{1,253}");
+  private static final String NODE = "node";
+  private static final Pattern NAME = Pattern.compile("[a-z0-9.-]{1,253}");
 
   public ExcludedNodes {
     names = Collections.unmodifiableSortedSet(new TreeSet<>(names));
   }
 
   public String page() {
-    var page = new StringBuilder(FIRST_LINE).append('\n');
-    names.forEach(name -> page.append(NODE).append(name).append('\n'));
-    return page.append(LAST_LINE).append('\n').toString();
+    return Lines.text(
+        FIRST_LINE,
+        names.stream().map(name -> Lines.words(NODE, name)).collect(Collectors.joining()));
   }
 
-  /** Empty if the page is cut off, or comes from another program. */
+  /** Empty if the page is cut off, comes from another program, or has a damaged name. */
   public static Optional<ExcludedNodes> parse(String page) {
-    List<String> lines = page.lines().toList();
-    if (lines.isEmpty()
-        || !lines.getFirst().equals(FIRST_LINE)
-        || !lines.getLast().equals(LAST_LINE)) {
-      return Optional.empty();
-    }
-    Set<String> names = new TreeSet<>();
-    for (String line : lines.subList(1, lines.size() - 1)) {
-      if (!LINE.matcher(line).matches()) {
-        return Optional.empty();
-      }
-      names.add(line.substring(NODE.length()));
-    }
-    return Optional.of(new ExcludedNodes(names));
+    return Lines.parse(FIRST_LINE, page)
+        .map(lines -> Lines.of(lines, NODE).map(line -> String.join(" ", line.words())).toList())
+        .filter(names -> names.stream().allMatch(NAME.asMatchPredicate()))
+        .map(names -> new ExcludedNodes(Set.copyOf(names)));
   }
 }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.protocol.report;
 
+import dev.mainstay.operator.protocol.lines.Lines;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The nodes whose API server is about to stop serving, or serves badly. A replica tells the node
@@ -27,10 +29,10 @@ public record LeavingNodes(
   public static final String PATH = "/leaving";
 
   private static final String FIRST_LINE = "mainstay-leaving 1";
-  private static final String LAST_LINE = "end";
-  private static final String DRAINED = "drained ";
-  private static final String ANNOUNCED = "announced ";
-  private static final String REFUSING = "refusing ";
+  private static final String AVOID = "avoid";
+  private static final String DRAINED = "drained";
+  private static final String ANNOUNCED = "announced";
+  private static final String REFUSING = "refusing";
   private static final Pattern VALUE = Pattern.compile("[a-z0-9.:-]{1,253}");
 
   public LeavingNodes {
@@ -50,16 +52,16 @@ public record LeavingNodes(
 
   /** {@code statusPort}: of the agents of the endpoint that is meant. */
   public record Avoided(int statusPort, String node, Flaw flaw) {
-    private static final Pattern LINE =
-        Pattern.compile("avoid (\\d{1,5}) (" + VALUE + ") (CERTIFICATE|DISK)");
+    private static final Pattern WORDS =
+        Pattern.compile("(\\d{1,5}) (" + VALUE + ") (CERTIFICATE|DISK)");
 
     private String line() {
-      return "avoid " + statusPort + " " + node + " " + flaw + "\n";
+      return Lines.words(AVOID, statusPort, node, flaw);
     }
 
-    private static Set<Avoided> on(String page) {
-      return page.lines()
-          .map(LINE::matcher)
+    private static Set<Avoided> in(List<Lines.Line> lines) {
+      return rests(lines, AVOID)
+          .map(WORDS::matcher)
           .filter(Matcher::matches)
           .map(m -> new Avoided(Integer.parseInt(m.group(1)), m.group(2), Flaw.valueOf(m.group(3))))
           .collect(Collectors.toSet());
@@ -67,32 +69,31 @@ public record LeavingNodes(
   }
 
   public String page() {
-    var page = new StringBuilder(FIRST_LINE).append('\n');
-    drained.forEach(node -> page.append(DRAINED).append(node).append('\n'));
-    announced.forEach(address -> page.append(ANNOUNCED).append(address).append('\n'));
-    refusing.forEach(node -> page.append(REFUSING).append(node).append('\n'));
-    avoided.stream().map(Avoided::line).sorted().forEach(page::append);
-    return page.append(LAST_LINE).append('\n').toString();
+    var lines = new StringBuilder();
+    drained.forEach(node -> lines.append(Lines.words(DRAINED, node)));
+    announced.forEach(address -> lines.append(Lines.words(ANNOUNCED, address)));
+    refusing.forEach(node -> lines.append(Lines.words(REFUSING, node)));
+    avoided.stream().map(Avoided::line).sorted().forEach(lines::append);
+    return Lines.text(FIRST_LINE, lines);
   }
 
-  /** Empty if the page is cut off, or comes from another program. Unknown lines are ignored. */
+  /** Empty if the page is cut off, or comes from another program. */
   public static Optional<LeavingNodes> parse(String page) {
-    if (!page.startsWith(FIRST_LINE + "\n") || !page.endsWith("\n" + LAST_LINE + "\n")) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new LeavingNodes(
-            Set.copyOf(values(page, DRAINED)),
-            Set.copyOf(IpAddress.parseAll(values(page, ANNOUNCED))),
-            Set.copyOf(values(page, REFUSING)),
-            Avoided.on(page)));
+    return Lines.parse(FIRST_LINE, page)
+        .map(
+            lines ->
+                new LeavingNodes(
+                    Set.copyOf(values(lines, DRAINED)),
+                    Set.copyOf(IpAddress.parseAll(values(lines, ANNOUNCED))),
+                    Set.copyOf(values(lines, REFUSING)),
+                    Avoided.in(lines)));
   }
 
-  private static List<String> values(String page, String key) {
-    return page.lines()
-        .filter(line -> line.startsWith(key))
-        .map(line -> line.substring(key.length()))
-        .filter(VALUE.asMatchPredicate())
-        .toList();
+  private static List<String> values(List<Lines.Line> lines, String kind) {
+    return rests(lines, kind).filter(VALUE.asMatchPredicate()).toList();
+  }
+
+  private static Stream<String> rests(List<Lines.Line> lines, String kind) {
+    return Lines.of(lines, kind).map(line -> String.join(" ", line.words()));
   }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the node's report as JSON. The operator reads it with Jackson, which would need a fifth of
- * the agent's memory here.
+ * the agent's memory here. Even jackson-core alone adds 4 MiB.
  */
 public final class NodeReportWriter {
   private NodeReportWriter() {}
