@@ -24,8 +24,10 @@ import dev.mainstay.operator.etcd.safety.Disruption;
 import dev.mainstay.operator.status.ConditionResult;
 import dev.mainstay.operator.status.ConditionSet;
 import dev.mainstay.operator.status.ConditionStatus;
+import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EtcdReason;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +35,19 @@ import java.util.stream.Collectors;
  * that a message changes only with the state.
  */
 final class MemberConditions {
+  private static final List<Check> CHECKS =
+      List.of(
+          new Check(
+              MEMBERS_HEALTHY, MemberConditions::membersHealthy, EtcdReason.PARTIAL_OBSERVATION),
+          new Check(
+              MEMBERSHIP_CONSISTENT,
+              MemberConditions::membershipConsistent,
+              EtcdReason.VIEW_UNAVAILABLE),
+          new Check(ALARMS_CLEAR, MemberConditions::alarmsClear),
+          new Check(STORAGE_HEALTHY, members -> StorageCondition.of(members.view)),
+          new Check(PERFORMANCE_HEALTHY, members -> PerformanceCondition.of(members.view)),
+          new Check(VERSIONS_SUPPORTED, MemberConditions::versionsSupported));
+
   private final TopologyView view;
   private final ActiveConcerns troubles;
 
@@ -41,20 +56,24 @@ final class MemberConditions {
     this.troubles = view.troubles();
   }
 
+  /** {@code silent}: its reason while no member answers. */
+  private record Check(
+      ConditionType type, Function<MemberConditions, ConditionResult> result, EtcdReason silent) {
+    Check(ConditionType type, Function<MemberConditions, ConditionResult> result) {
+      this(type, result, EtcdReason.NOT_OBSERVED);
+    }
+  }
+
   static void put(ConditionSet set, TopologyView view) {
-    var conditions = new MemberConditions(view);
+    // A member that gives no answer may still show an expired certificate.
     set.put(CERTIFICATES_VALID, CertificateCondition.of(view));
     if (view.state() == State.Unknown
         && view.latest().findings().stream().noneMatch(MemberResult::answered)) {
       putSilent(set, "No member answered.");
       return;
     }
-    set.put(MEMBERS_HEALTHY, conditions.membersHealthy());
-    set.put(MEMBERSHIP_CONSISTENT, conditions.membershipConsistent());
-    set.put(ALARMS_CLEAR, conditions.alarmsClear());
-    set.put(STORAGE_HEALTHY, StorageCondition.of(view));
-    set.put(PERFORMANCE_HEALTHY, PerformanceCondition.of(view));
-    set.put(VERSIONS_SUPPORTED, conditions.versionsSupported());
+    var members = new MemberConditions(view);
+    CHECKS.forEach(check -> set.put(check.type(), check.result().apply(members)));
   }
 
   /** Puts every condition about members as Unknown. */
@@ -63,17 +82,8 @@ final class MemberConditions {
     set.put(CERTIFICATES_VALID, notObserved(why));
   }
 
-  /**
-   * All conditions except that of the certificates: a member that gives no answer may still show an
-   * expired certificate.
-   */
   private static void putSilent(ConditionSet set, String why) {
-    set.put(MEMBERS_HEALTHY, ConditionStatus.UNKNOWN, EtcdReason.PARTIAL_OBSERVATION, why);
-    set.put(MEMBERSHIP_CONSISTENT, ConditionStatus.UNKNOWN, EtcdReason.VIEW_UNAVAILABLE, why);
-    set.put(ALARMS_CLEAR, notObserved(why));
-    set.put(STORAGE_HEALTHY, notObserved(why));
-    set.put(PERFORMANCE_HEALTHY, notObserved(why));
-    set.put(VERSIONS_SUPPORTED, notObserved(why));
+    CHECKS.forEach(check -> set.put(check.type(), ConditionStatus.UNKNOWN, check.silent(), why));
   }
 
   static ConditionResult notObserved(String why) {
