@@ -16,7 +16,7 @@ the sidecar for the certificates, so that nothing it copies can be a key.
   - {name: TO, value: /host/mainstay}
   - {name: USR, value: /host/usr}
   - {name: SCRIPT, value: /app/backup/restore}
-  {{- $backup := .Values.backup | default dict }}
+  {{- $backup := .Values.backup }}
   {{- if and $backup.enabled $backup.hostPath (ne (toString $backup.hostPath) "/var/lib/mainstay/etcd") }}
   - {name: BACKUPS, value: {{ $backup.hostPath | replace "$" "$$" | quote }}}
   {{- end }}

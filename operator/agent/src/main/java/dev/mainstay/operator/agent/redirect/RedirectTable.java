@@ -128,7 +128,7 @@ public record RedirectTable(PortSlot slot, Family family) {
 
   private void sets(ConfigWriter file) {
     ConfigWord address = NftFamily.addressType(family);
-    // Agents of earlier releases share this set, and their entries have a timeout.
+    // A set with other flags would have to be made anew, and open connections need this one.
     file.block(
         () -> {
           file.line(word("type"), address, word(". inet_service"));

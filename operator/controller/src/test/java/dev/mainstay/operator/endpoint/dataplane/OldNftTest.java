@@ -54,24 +54,6 @@ class OldNftTest extends ImageTestBase {
             tables().map(table -> table.getFileName().toString()).toList());
   }
 
-  @Test
-  void filterReplacesThatOfAnEarlierRelease() throws IOException {
-    // When
-    List<String> printed =
-        run(
-            """
-            sed -E 's/typeof ip daddr/type ipv4_addr/; s/typeof ip6 daddr/type ipv6_addr/' filter*.nft |
-              nft -f -
-            nft list ruleset | grep -c 'type ipv._addr$'
-            nft -f filter.nft
-            nft -f filter-ipv6.nft
-            $old list ruleset | grep -o 'typeof .*'
-            """);
-
-    // Then
-    assertThat(printed).containsExactly("2", "typeof ip daddr", "typeof ip6 daddr");
-  }
-
   private static Stream<Path> tables() throws IOException {
     return Golden.files("").filter(file -> file.toString().endsWith(".nft"));
   }

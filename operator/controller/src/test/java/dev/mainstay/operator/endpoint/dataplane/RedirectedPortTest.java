@@ -139,17 +139,11 @@ class RedirectedPortTest extends ImageTestBase {
             "client 192.0.2.100 api");
   }
 
-  /** Earlier releases translate the port by NAT, in a table of the same name. */
   @Test
-  void openConnectionsSurviveAnUpgradeAndARestartOfTheAgent() throws IOException {
+  void openConnectionsSurviveARestartOfTheAgent() throws IOException {
     assertThat(
             run(
                 """
-                ip netns exec node nft 'add table ip mainstay_0
-                  add set ip mainstay_0 redirected { type ipv4_addr . inet_service; flags timeout; }
-                  add element ip mainstay_0 redirected { 192.0.2.100 . 6443 timeout 1m }
-                  add chain ip mainstay_0 prerouting { type nat hook prerouting priority -110; }
-                  add rule ip mainstay_0 prerouting ip daddr . tcp dport @redirected dnat to :9440'
                 healthy
                 across_start() {
                   rm -f /tmp/started
@@ -161,12 +155,12 @@ class RedirectedPortTest extends ImageTestBase {
                   touch /tmp/started
                   wait $asking
                 }
-                across_start
-                ip netns exec node nft list table ip mainstay_0 | grep -c 'dnat to :9440'
+                agent
+                sleep 3
                 kill -KILL $agent
                 across_start
                 """))
-        .containsExactly("client 192.0.2.100 balancer", "0", "client 192.0.2.100 balancer");
+        .containsExactly("client 192.0.2.100 balancer");
   }
 
   @Test

@@ -53,10 +53,7 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
     file.line(word("srvtcpka-cnt 4"));
   }
 
-  /**
-   * HAProxy skips these lines. {@code RunningConfig} reads the redirected port from them, also in
-   * the earlier release that runs after a rollback.
-   */
+  /** HAProxy skips these lines. {@code RunningConfig} reads the redirected port from them. */
   private void apiPort() {
     file.line(word(".if 0"));
     file.line(

@@ -12,7 +12,7 @@ import dev.mainstay.operator.protocol.config.ConfigWriter;
  * connections. Below that limit nobody is refused, because many clients may share one address.
  *
  * <p>lb-entrypoint.sh sets the two variables, after it has fitted the reserve to the limit of open
- * files. An older image sets none, and has no reserve.
+ * files. It sets none if no files are left for a reserve.
  */
 record FairShare(ConfigWriter file, int maxConnections) {
   /** 40 MiB at most, which the fixed part of the memory limit has room for. */

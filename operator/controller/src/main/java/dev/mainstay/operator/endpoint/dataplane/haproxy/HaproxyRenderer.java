@@ -48,7 +48,7 @@ public final class HaproxyRenderer {
   /**
    * Linux applies a user timeout also to a living peer that reads nothing, so it would cut a pipe
    * through {@code kubectl exec}. This is the default, but {@code RunningConfig} finds a port only
-   * if an option follows it, also in the earlier release that runs after a rollback.
+   * if an option follows it.
    */
   private static final ConfigWord NO_USER_TIMEOUT = word("tcp-ut 0");
 
