@@ -21,22 +21,18 @@ public final class BackupGuide {
   private final Mainstay mainstay;
   private final KubeadmCluster cluster;
   private final Guide guide;
-  private final Guide restorePage;
 
   public BackupGuide(Mainstay mainstay) {
     this.mainstay = mainstay;
     this.cluster = mainstay.cluster();
-    this.guide = new Guide("backup.md", cluster);
-    this.restorePage = new Guide("restore.md", cluster);
+    this.guide = new Guide(cluster);
   }
 
   /** Names the store, waits for the first copy there, and returns the private key. */
   public String addStore(Store store) {
     LabNode node = guide.nodeWithChart();
     store.installAge(node);
-    var _ =
-        guide.run(
-            store.variables() + new Guide("production.md", cluster).block("Name the store"), node);
+    var _ = guide.run(store.variables() + guide.block("Name the store"), node);
     awaitIdle();
     return guide.run("cat key.txt", node) + "\n";
   }
@@ -85,7 +81,7 @@ public final class BackupGuide {
 
   /** Returns what the script prints about the backups on a node. */
   public String look(LabNode node) {
-    return guide.run(restorePage.block("See what is here"), node);
+    return guide.run(guide.block("See what is here"), node);
   }
 
   /** Empties the data folder of every member. The kubelets start them again. */
@@ -103,15 +99,14 @@ public final class BackupGuide {
 
   /** The same with the backup of this name. Empty text means the newest one. */
   public String restoreOn(LabNode node, String backup) {
-    others(node).forEach(other -> guide.run(restorePage.block("On each other node"), other));
-    String restore = restorePage.block("On the node with the backup").strip() + " " + backup;
+    others(node).forEach(other -> guide.run(guide.block("Stop for the restore"), other));
+    String restore = guide.block("Restore").strip() + " " + backup;
     return guide.run(ANSWER + restore, node);
   }
 
   /** Makes the other nodes voters again. */
   public void rejoin(LabNode first) {
-    String commands =
-        restorePage.block("On each other node, one after the other").replace("cp-2", first.name());
+    String commands = guide.block("Rejoin").replace("cp-2", first.name());
     others(first).forEach(other -> guide.run(commands, other));
   }
 

@@ -41,7 +41,7 @@ public record ClusterRestore(KubeadmCluster cluster, LabNode client, Guide page)
 
   /** Sets the logins up. */
   public static ClusterRestore from(KubeadmCluster cluster, LabNode client) {
-    var restore = new ClusterRestore(cluster, client, new Guide("restore.md", cluster));
+    var restore = new ClusterRestore(cluster, client, new Guide(cluster));
     String key = restore.page.run(KEY + "cat ~/.ssh/id_ed25519.pub", client).strip();
     cluster.copy(client, Checkout.root().resolve("support/restore-cluster.sh"), "/support");
     for (LabNode node : cluster.controlPlaneNodes()) {

@@ -11,16 +11,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Runs the commands of a page in {@code docs} in a lab cluster, unchanged. The first line of each
- * block names the nodes on which to run it.
- */
+/** Runs blocks of the {@link Manual} in a lab cluster, unchanged but for the example addresses. */
 public final class Guide {
+  /** The blocks that send the traffic of the Service kubernetes to the virtual IP. */
+  public static final List<String> ROUTE_SERVICE =
+      List.of("Route the Service", "Turn the reconciler off", "Store the flag for kubeadm");
+
   static final String CHART = "helm/mainstay";
 
   /** Address that the pages use as an example. */
@@ -41,66 +39,51 @@ public final class Guide {
   /** Server name that the pages use as an example. */
   private static final String OLD_SERVER = "cp.example.com";
 
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^```sh\\n(.*?)^```$");
   private static final Duration LIMIT = Duration.ofMinutes(6);
 
   private final KubeadmCluster cluster;
-  private final List<String> blocks;
 
-  /** Reads {@code docs/PAGE} and replaces the example addresses by those of the cluster. */
-  public Guide(String page, KubeadmCluster cluster) {
+  public Guide(KubeadmCluster cluster) {
     this.cluster = cluster;
-    try {
-      String text = Files.readString(Checkout.root().resolve("docs").resolve(page));
-      this.blocks =
-          BLOCK
-              .matcher(text)
-              .results()
-              .map(MatchResult::group)
-              .map(block -> block.replaceAll("(?m)^```.*\\n?", ""))
-              .map(block -> block.replace(ADDRESS, cluster.virtualIp(0)))
-              .map(block -> block.replace(IPV6_ADDRESS, cluster.virtualIp(Family.IPV6, 0)))
-              .map(block -> block.replace(SUBNET, cluster.subnet().cidr()))
-              .map(block -> block.replace(OLD_SERVER, "cp.lab"))
-              .toList();
-    } catch (IOException e) {
-      throw new LabException("cannot read docs/" + page, e);
+  }
+
+  /** Returns the commands of a block, with the cluster's addresses in place of the examples. */
+  public String block(String name) {
+    return Manual.block(name)
+        .text()
+        .replace(ADDRESS, cluster.virtualIp(0))
+        .replace(IPV6_ADDRESS, cluster.virtualIp(Family.IPV6, 0))
+        .replace(SUBNET, cluster.subnet().cidr())
+        .replace(OLD_SERVER, "cp.lab");
+  }
+
+  /** Runs each block on the nodes that its first line names, and returns the output. */
+  public String follow(String... names) {
+    var output = new StringBuilder();
+    for (String name : names) {
+      nodes(Manual.block(name).place()).forEach(node -> output.append(followOn(node, name)));
     }
+    return output.toString();
   }
 
-  /** Number of command blocks on the page. */
-  public int size() {
-    return blocks.size();
+  /** Runs a block on this node only. */
+  public String followOn(LabNode node, String name) {
+    String commands = block(name).replace(NODE, node.address());
+    return run(commands.replace(IPV6_NODE, node.address(Family.IPV6)), node);
   }
 
-  /** Runs a block on the nodes that its first line names, and returns the output. */
-  public String run(int block) {
-    String place = blocks.get(block).lines().findFirst().orElse("");
-    List<LabNode> nodes = cluster.controlPlaneNodes();
-    if (place.startsWith("# On the first control-plane node")
-        || place.startsWith("# On a machine with Helm")) {
-      nodes = nodes.subList(0, 1);
-    } else if (place.startsWith("# On each node")) {
-      nodes = cluster.nodes();
-    } else if (place.startsWith("# On each worker")) {
-      nodes = cluster.nodes().stream().filter(node -> !node.controlPlane()).toList();
-    } else if (!place.startsWith("# On each control-plane node")) {
-      throw new LabException("this block does not say where it belongs: " + place);
+  private List<LabNode> nodes(String place) {
+    if (place.startsWith("the first control-plane node")
+        || place.startsWith("a machine with Helm")) {
+      return cluster.controlPlaneNodes().subList(0, 1);
+    } else if (place.startsWith("each node")) {
+      return cluster.nodes();
+    } else if (place.startsWith("each worker")) {
+      return cluster.nodes().stream().filter(node -> !node.controlPlane()).toList();
+    } else if (place.startsWith("each control-plane node")) {
+      return cluster.controlPlaneNodes();
     }
-    return nodes.stream().map(node -> run(block, node)).collect(Collectors.joining());
-  }
-
-  /** Returns the commands of the block whose first line is this comment. */
-  public String block(String comment) {
-    return blocks.stream()
-        .filter(block -> block.startsWith("# " + comment + "\n"))
-        .findFirst()
-        .orElseThrow(() -> new LabException("the page has no block \"" + comment + "\""));
-  }
-
-  /** Returns the commands of the block at this position. */
-  public String block(int position) {
-    return blocks.get(position);
+    throw new LabException("this block does not say where it belongs: " + place);
   }
 
   /** Provides the chart, and the image under the name that the pages use. */
@@ -111,7 +94,7 @@ public final class Guide {
 
   /** Waits for the address, a backup and the drain guard, as {@code docs/production.md} says. */
   public static void awaitProduction(KubeadmCluster cluster) {
-    var page = new Guide("production.md", cluster);
+    var page = new Guide(cluster);
     var _ = page.run(page.block("See that it runs"), cluster.liveControlPlaneNode());
   }
 
@@ -133,12 +116,6 @@ public final class Guide {
     }
     cluster.write(node, chart);
     return node;
-  }
-
-  /** Runs a block on this node only. */
-  public String run(int block, LabNode node) {
-    String commands = blocks.get(block).replace(NODE, node.address());
-    return run(commands.replace(IPV6_NODE, node.address(Family.IPV6)), node);
   }
 
   /** Runs commands as a block is run. */

@@ -11,15 +11,15 @@ import java.util.List;
 /** A cluster that is created step by step with the commands of {@code docs/new-cluster.md}. */
 public final class NewCluster {
   private static final Duration JOIN_LIMIT = Duration.ofMinutes(4);
-  private static final int INSTALL = 3;
-  private static final int APPLY = 4;
+  private static final String INSTALL = "Install the chart";
+  private static final String APPLY = "Apply the sample";
 
   private final KubeadmCluster cluster;
   private final Guide guide;
 
   private NewCluster(KubeadmCluster cluster) {
     this.cluster = cluster;
-    this.guide = new Guide("new-cluster.md", cluster);
+    this.guide = new Guide(cluster);
   }
 
   /** Starts the machines. None of them belongs to a cluster yet. */
@@ -39,11 +39,9 @@ public final class NewCluster {
   /** Adds the virtual IP to the first node and creates a cluster with it as the endpoint. */
   public void create() {
     if (ipv6Only()) {
-      var _ = guide.run(5);
-      var _ = guide.run(6);
+      var _ = guide.follow("Name the node's IPv6 address", "Create the cluster with IPv6");
     } else {
-      var _ = guide.run(0);
-      var _ = guide.run(1);
+      var _ = guide.follow("Name the node's address", "Create the cluster");
     }
   }
 
@@ -51,7 +49,11 @@ public final class NewCluster {
   public void join() {
     // Between the two commands, "kubeadm token create" may also print warnings.
     List<String> commands =
-        guide.run(2).lines().filter(line -> line.startsWith("kubeadm join ")).toList();
+        guide
+            .follow("Print the join commands")
+            .lines()
+            .filter(line -> line.startsWith("kubeadm join "))
+            .toList();
     List<LabNode> workers = cluster.nodes().stream().filter(n -> !n.controlPlane()).toList();
     // etcd accepts only one new member at a time.
     Parallel.run(
@@ -71,12 +73,12 @@ public final class NewCluster {
   /** Installs the chart with the values for production. The machines need Mainstay's image. */
   public void install() {
     guide.prepareInstallation();
-    var _ = guide.run(INSTALL);
+    var _ = guide.follow(INSTALL);
   }
 
   /** Applies the resources, with which Mainstay takes over the address. */
   public void protect() {
-    var _ = guide.run(APPLY);
+    var _ = guide.follow(APPLY);
   }
 
   /** The commands of {@link #install} and {@link #protect}. */

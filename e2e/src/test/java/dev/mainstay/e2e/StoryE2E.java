@@ -235,7 +235,7 @@ class StoryE2E {
     cluster.kubectl("delete", "namespace", "shop").orThrow("delete the namespace");
 
     // When
-    var page = new Guide("deleted-objects.md", cluster);
+    var page = new Guide(cluster);
     String commands =
         "NAME=%s\n%s%s"
             .formatted(

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +71,7 @@ record ChaosCluster(Mainstay mainstay, Ledger ledger, List<String> addresses) {
         .kubectl("patch", "etcdtopo", "main", "--type=merge", "-p", spec)
         .orThrow("patch etcdtopo");
     progress.accept("letting pods use the virtual IP");
-    IntStream.range(0, 3).forEach(new Guide("kubernetes-service.md", cluster)::run);
+    Guide.ROUTE_SERVICE.forEach(new Guide(cluster)::follow);
     var ledger = new Ledger(cluster, cluster.node(WORKER), mainstay.virtualIp(), Mainstay.PORT);
     return new ChaosCluster(mainstay, ledger, addresses);
   }

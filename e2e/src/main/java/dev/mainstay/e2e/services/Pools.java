@@ -4,17 +4,14 @@ import dev.mainstay.api.v1alpha1.AddressPool;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus;
 import dev.mainstay.api.v1alpha1.AddressPoolStatus.AddressStatus;
 import dev.mainstay.api.v1alpha1.Condition;
-import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.Manual;
 import dev.mainstay.e2e.lab.Family;
 import dev.mainstay.e2e.lab.KubeadmCluster;
-import dev.mainstay.e2e.lab.LabException;
 import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -80,19 +77,7 @@ public record Pools(KubeadmCluster cluster) {
    * returns it.
    */
   public String applyFromGuide(String title) {
-    String page;
-    try {
-      page = Files.readString(Checkout.root().resolve("docs/services.md"));
-    } catch (IOException e) {
-      throw new LabException("cannot read docs/services.md", e);
-    }
-    int start = page.indexOf("# " + title + "\n");
-    if (start < 0) {
-      throw new LabException("docs/services.md has no block \"" + title + "\"");
-    }
-    String block =
-        page.substring(start, page.indexOf("```", start))
-            .replace("192.0.2.", cluster.subnet().prefix() + ".");
+    String block = Manual.block(title).text().replace("192.0.2.", cluster.subnet().prefix() + ".");
     cluster.apply(block);
     return block;
   }

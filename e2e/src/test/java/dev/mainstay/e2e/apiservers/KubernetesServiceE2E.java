@@ -17,7 +17,6 @@ import dev.mainstay.e2e.support.SharedCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,19 +53,20 @@ class KubernetesServiceE2E {
     mainstay = Mainstay.install(cluster, RIGHTS);
     createEndpoint();
     ServiceUser pod = ServiceUser.start(cluster, cluster.nodes().getLast());
-    var guide = new Guide("kubernetes-service.md", cluster);
+    var guide = new Guide(cluster);
 
     // When the flag comes before the field, then
-    assertThatThrownBy(() -> guide.run(1)).isInstanceOf(LabException.class);
+    assertThatThrownBy(() -> guide.follow("Turn the reconciler off"))
+        .isInstanceOf(LabException.class);
     assertThat(
             guide.run(
                 "cat /etc/kubernetes/manifests/kube-apiserver.yaml", cluster.nodes().getFirst()))
         .doesNotContain("endpoint-reconciler-type");
 
     // When
-    var _ = guide.run(0);
+    var _ = guide.follow("Route the Service");
     awaitReason("APIServerWritesService");
-    IntStream.of(1, 2).forEach(guide::run);
+    var _ = guide.follow("Turn the reconciler off", "Store the flag for kubeadm");
 
     // Then
     assertThat(destinations()).containsExactly(virtualIp(), virtualIp());
@@ -74,7 +74,9 @@ class KubernetesServiceE2E {
     assertThat(pod.failures()).isEmpty();
 
     // When
-    IntStream.range(3, guide.size()).forEach(guide::run);
+    var _ =
+        guide.follow(
+            "Turn the reconciler on", "Remove the flag for kubeadm", "Give the Service back");
 
     // Then
     awaitReason("NotRequested");

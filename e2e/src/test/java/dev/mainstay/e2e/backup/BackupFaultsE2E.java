@@ -323,7 +323,7 @@ class BackupFaultsE2E {
     // Given a backup from before the key was replaced
     Backup old = backups.takeNow();
     LabNode first = cluster.node(old.node());
-    var page = new Guide("backup.md", cluster);
+    var page = new Guide(cluster);
     store.installAge(first);
     page.run("age-keygen -pq=false -o new-key.txt", first);
     page.run(page.block("Replace the recipient"), first);

@@ -60,7 +60,7 @@ class DeletedObjectsE2E {
   void backUpAShop() throws IOException {
     SharedCluster.remove();
     cluster = EncryptionAtRest.start(Mainstay.threeNodes(NAME));
-    page = new Guide("deleted-objects.md", cluster);
+    page = new Guide(cluster);
     mainstay = Mainstay.install(cluster);
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
@@ -311,7 +311,7 @@ class DeletedObjectsE2E {
         "CONFIG="
             + EncryptionAtRest.FILE
             + "\n"
-            + new Guide("backup.md", cluster).block("Destroy the old keys and their backups");
+            + new Guide(cluster).block("Destroy the old keys and their backups");
     cluster.nodes().forEach(node -> page.run(destroy, node));
 
     // Then

@@ -57,10 +57,11 @@ class LostMachinesE2E {
     var first = NewMachine.prepare(machines, store, privateKey);
 
     // When
-    for (String step : List.of("fetch", "restore", "Nodes")) {
-      first.follow("restore.md", "On the first new machine: " + step);
+    for (String step :
+        List.of("Prepare new machines", "Restore to new machines", "Replace the Nodes")) {
+      first.follow(step);
     }
-    first.follow("replace-node.md", "Register a control-plane Node again, as root on its machine");
+    first.follow("Register a control-plane Node again, as root on its machine");
     String fetched = first.run("cat " + EncryptionAtRest.FILE) + "\n";
     machines
         .others(first.node())
@@ -102,15 +103,14 @@ class LostMachinesE2E {
   private static void assertRehearsalIsCutOff(NewMachine spare, Backup backup) {
     // Given
     EncryptionAtRest.giveKubeadmTheFlag(spare.cluster());
-    spare.follow("restore.md", "Fetch a chosen backup", "NAME=" + backup.name());
-    assertThatThrownBy(() -> spare.follow("restore.md", "On the spare machine"))
-        .isInstanceOf(LabException.class);
+    spare.follow("Fetch a chosen backup", "NAME=" + backup.name());
+    assertThatThrownBy(() -> spare.follow("Rehearse")).isInstanceOf(LabException.class);
     spare.run("test ! -e /sys/class/net/rehearsal");
     // The lab would set its routes again after kubeadm init.
     spare.run("ip link set eth0 down; : >/etc/lab/gateway");
 
     // When
-    spare.follow("restore.md", "On the spare machine");
+    spare.follow("Rehearse");
 
     // Then
     assertThat(spare.run(READ_SECRET)).isEqualTo("kept");
@@ -120,13 +120,13 @@ class LostMachinesE2E {
 
   private static void assertFailedUpgradeIsTakenBack(NewMachine machine) {
     // Given
-    machine.follow("restore.md", "Before the upgrade, on each control-plane node");
+    machine.follow("Save the files before the upgrade");
     machine.run("kubectl delete secret before");
     machine.run("sed -i '/ image:/s/$/-missing/' /etc/kubernetes/manifests/*.yaml");
 
     // When
-    machine.follow("restore.md", "To roll back, on each control-plane node");
-    machine.follow("restore.md", "To roll back, on the node with the backup");
+    machine.follow("Put the saved files back");
+    machine.follow("Roll etcd back");
 
     // Then
     assertThat(machine.run(READ_SECRET)).isEqualTo("kept");

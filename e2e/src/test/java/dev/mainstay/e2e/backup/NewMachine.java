@@ -27,11 +27,11 @@ record NewMachine(KubeadmCluster cluster, Store store) {
     return cluster.nodes().getFirst();
   }
 
-  /** Runs the block of a page that begins with this comment. */
-  void follow(String page, String comment, String... variables) {
-    var guide = new Guide(page, cluster);
+  /** Runs a block of the manual. */
+  void follow(String name, String... variables) {
+    var guide = new Guide(cluster);
     String start = store.variables() + String.join(" ", variables) + "\n" + BackupGuide.ANSWER;
-    System.out.println(guide.run(start + guide.block(comment), node()));
+    System.out.println(guide.run(start + guide.block(name), node()));
   }
 
   String run(String commands) {

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Manual;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,21 +16,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** All places that describe the production set-up agree with those that the lab runs. */
 class ProductionFilesTest {
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "README.md",
-        "helm/mainstay/README.md",
-        "docs/new-cluster.md",
-        "docs/existing-cluster.md",
-        "docs/from-kube-vip.md"
-      })
+  @ValueSource(strings = {"README.md", "helm/mainstay/README.md"})
   void pageHasTheCommandsOfProductionAndNoOtherSample(String page) {
     // Given
     List<String> commands =
-        read("docs/production.md")
-            .lines()
-            .dropWhile(line -> !line.startsWith("helm install"))
-            .takeWhile(line -> !line.equals("```"))
+        Stream.of("Install the chart", "Apply the sample")
+            .flatMap(name -> Manual.block(name).text().lines().skip(1))
+            .takeWhile(line -> !line.startsWith("kubectl wait"))
             .toList();
 
     // Then

@@ -133,7 +133,7 @@ class EtcdFaultsE2E {
     LabNode leader = mainstay.etcdLeader();
     LabNode away = cluster.others(leader).getFirst();
     LabNode other = cluster.others(leader).getLast();
-    var manual = new Guide("troubleshooting.md", cluster);
+    var manual = new Guide(cluster);
     var _ = manual.run("PEER=" + away.address() + "\n" + STALL_ONE_STREAM, other);
     cluster.faults().cutNetwork(away);
     try {

@@ -242,7 +242,7 @@ class FullDatabaseCureE2E {
   }
 
   private static void follow(String comment) {
-    var guide = new Guide("full-database.md", cluster);
+    var guide = new Guide(cluster);
     guide.run(guide.block(comment), last);
   }
 

@@ -159,7 +159,7 @@ class ReplaceNodeE2E {
   }
 
   private static String follow(String block) {
-    var guide = new Guide("replace-node.md", cluster);
+    var guide = new Guide(cluster);
     return guide.run(guide.block(block), cluster.liveControlPlaneNode());
   }
 

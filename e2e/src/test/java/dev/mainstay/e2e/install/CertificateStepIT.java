@@ -3,7 +3,7 @@ package dev.mainstay.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.model.Capability;
-import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Manual;
 import dev.mainstay.e2e.lab.Images;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import java.util.List;
@@ -111,7 +111,7 @@ class CertificateStepIT {
   }
 
   private static String step() {
-    return WITHOUT_API + Checkout.read("docs/existing-cluster.md").split("```(sh)?", -1)[1];
+    return WITHOUT_API + Manual.block("Add the address to the certificate").text();
   }
 
   private List<String> names() throws Exception {

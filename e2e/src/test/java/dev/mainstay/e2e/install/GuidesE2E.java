@@ -93,7 +93,7 @@ class GuidesE2E {
             .images(Mainstay.IMAGES)
             .certificateWithoutVirtualIps()
             .start();
-    var guide = new Guide("existing-cluster.md", cluster);
+    var guide = new Guide(cluster);
     SecondNetwork other = cluster.secondNetwork(); // removed with the cluster
     cluster
         .nodes()
@@ -101,8 +101,13 @@ class GuidesE2E {
     guide.prepareInstallation();
 
     // When the steps that use the address come too early
-    for (int block : List.of(3, 4, 5)) {
-      assertThatThrownBy(() -> guide.run(block)).isInstanceOf(LabException.class);
+    List<String> useTheAddress =
+        List.of(
+            "Point the cluster at the address",
+            "Point the workers at the address",
+            "Point the control plane at the address");
+    for (String block : useTheAddress) {
+      assertThatThrownBy(() -> guide.follow(block)).isInstanceOf(LabException.class);
     }
 
     // Then
@@ -114,9 +119,9 @@ class GuidesE2E {
         .doesNotContain("https://" + cluster.virtualIp(0));
 
     // When
-    for (int block = 0; block < guide.size(); block++) {
-      var _ = guide.run(block);
-    }
+    var _ =
+        guide.follow("Add the address to the certificate", "Install the chart", "Apply the sample");
+    useTheAddress.forEach(guide::follow);
 
     // Then
     for (LabNode node : cluster.controlPlaneNodes()) {
@@ -142,22 +147,22 @@ class GuidesE2E {
             .start();
     KubeVip.install(cluster, cluster.virtualIp(0));
     cluster.controlPlaneNodes().forEach(this::pointKubeletAtVirtualIp);
-    var guide = new Guide("from-kube-vip.md", cluster);
+    var guide = new Guide(cluster);
     guide.prepareInstallation();
-    var _ = guide.run(0);
-    var _ = guide.run(1);
+    var _ = guide.follow("Point the kubelet at its own API server", "Install the chart");
+    String stop = "Stop kube-vip's static pod";
     // Too early. If it had moved a manifest, the same block would fail below.
-    assertThatThrownBy(() -> guide.run(3)).isInstanceOf(LabException.class);
-    String told = guide.run(2);
+    assertThatThrownBy(() -> guide.follow(stop)).isInstanceOf(LabException.class);
+    String told = guide.follow("Apply the sample beside kube-vip");
     LabNode holder = cluster.node(told.strip().lines().toList().getLast());
 
     // When
     OutageReport moved =
         probeDuring(
             () -> {
-              cluster.others(holder).forEach(node -> guide.run(3, node));
-              guide.run(3, holder);
-              var _ = guide.run(4);
+              cluster.others(holder).forEach(node -> guide.followOn(node, stop));
+              guide.followOn(holder, stop);
+              var _ = guide.follow("Delete kube-vip's Lease");
             });
 
     // Then

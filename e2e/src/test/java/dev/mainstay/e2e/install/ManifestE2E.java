@@ -3,6 +3,7 @@ package dev.mainstay.e2e.install;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.Checkout;
+import dev.mainstay.e2e.Manual;
 import dev.mainstay.e2e.lab.ApiServerContainer;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.RequiresDocker;
@@ -109,10 +110,7 @@ class ManifestE2E {
   }
 
   private static String block(String comment) {
-    String page = Checkout.read("docs/manifests.md");
-    int start = page.indexOf("\n# " + comment + "\n");
-    assertThat(start).as("the block \"%s\"", comment).isPositive();
-    return page.substring(start, page.indexOf("```", start));
+    return Manual.block(comment).text();
   }
 
   private String run(String script) throws Exception {

@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
 
 /** Runs the blocks of the guides for one endpoint, as a user who has set the guide's values. */
 record Migration(KubeadmCluster cluster, String name, List<String> addresses, int port) {
-  static final String IN = "from-keepalived.md";
-  static final String BACK = "leave.md";
 
   /**
    * Starts the old daemons as static pods. The first machine has the highest priority. People write
@@ -50,14 +48,14 @@ record Migration(KubeadmCluster cluster, String name, List<String> addresses, in
     }
   }
 
-  void run(LabNode node, String page, String... blocks) {
+  void run(LabNode node, String... blocks) {
     for (String block : blocks) {
-      shell(node, block(page, block));
+      shell(node, block(block));
     }
   }
 
-  String block(String page, String title) {
-    return new Guide(page, cluster).block(title).replace("172.30.0.107", cluster.virtualIp(7));
+  String block(String title) {
+    return new Guide(cluster).block(title).replace("172.30.0.107", cluster.virtualIp(7));
   }
 
   /** Another endpoint than main leaves the sample's EtcdTopology out. */
@@ -72,10 +70,8 @@ record Migration(KubeadmCluster cluster, String name, List<String> addresses, in
                     ">mainstay.yaml",
                     "| sed '/^---/,$d; s/name: main/name: " + name + "/' >mainstay.yaml");
     var _ =
-        new Guide(IN, cluster)
-            .run(
-                block(IN, "Your values") + values + block(IN, "Use this node's API server") + own,
-                node);
+        new Guide(cluster)
+            .run(block("Your values") + values + block("Use this node's API server") + own, node);
   }
 
   /** Waits until one of these machines has all addresses and serves them. */

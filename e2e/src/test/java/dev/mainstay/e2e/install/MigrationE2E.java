@@ -1,7 +1,5 @@
 package dev.mainstay.e2e.install;
 
-import static dev.mainstay.e2e.install.Migration.BACK;
-import static dev.mainstay.e2e.install.Migration.IN;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,7 +60,7 @@ class MigrationE2E {
     first = nodes.getFirst();
     main = new Migration(cluster, "main", List.of(cluster.virtualIp(0)), 8443);
     main.startDaemons(nodes, true);
-    var guide = new Guide(IN, cluster);
+    var guide = new Guide(cluster);
     String endpoint = cluster.virtualIp(0) + ":8443";
     var _ =
         guide.run(
@@ -90,22 +88,22 @@ class MigrationE2E {
   @Order(1)
   void movesInFromBothDaemonsOnTheNodes() {
     // Given
-    var _ = new Guide("from-kube-vip.md", cluster).run(0);
-    main.run(first, IN, "Install Mainstay");
+    var _ = new Guide(cluster).follow("Point the kubelet at its own API server");
+    main.run(first, "Install the chart", "Wait for the operator");
     mainstay = Mainstay.installed(cluster);
     // Most readers come from the refusal of the sample, which has another port and router ID.
     cluster.apply(mainstay.endpointSample());
     var _ = mainstay.awaitEndpoint("the sample is refused", LONG, MigrationE2E::isRefused);
-    main.run(first, IN, "Try a free address");
+    main.run(first, "Try a free address");
     assertThat(mainstay.endpoint()).as("after the trial").matches(MigrationE2E::isRefused);
-    main.run(first, IN, "Write the resources");
-    nodes.forEach(node -> main.run(node, IN, "Check the kubelet and the certificate"));
+    main.run(first, "Write the resources");
+    nodes.forEach(node -> main.run(node, "Check the kubelet and the certificate"));
     LabNode tried = main.awaitHolder(nodes);
     // A standby node may take over for a moment.
     main.underProbe(
         "step 3, and its undoing",
         2,
-        () -> main.run(tried, IN, "Forward the port", "Hold the address", "Undo the bridge"));
+        () -> main.run(tried, "Forward the port", "Hold the address", "Undo the bridge"));
     LabNode bridge = main.awaitHolder(nodes);
 
     // When, Then
@@ -113,7 +111,7 @@ class MigrationE2E {
         main,
         "from both daemons on the nodes",
         bridge,
-        () -> holderLast(bridge).forEach(node -> main.run(node, IN, STOP)));
+        () -> holderLast(bridge).forEach(node -> main.run(node, STOP)));
     mainstay.awaitSettled(3, 1, LONG);
   }
 
@@ -162,9 +160,9 @@ class MigrationE2E {
                 node, "cp -a /etc/keepalived /root/etc; sysctl net.ipv4.conf.all.arp_ignore=1"));
     try {
       plain.startDaemons(nodes, false);
-      plain.run(first, IN, "Write the resources");
+      plain.run(first, "Write the resources");
       LabNode bridge = plain.awaitHolder(List.of(first));
-      String stop = plain.block(IN, STOP).replace("keepalived haproxy", "keepalived");
+      String stop = plain.block(STOP).replace("keepalived haproxy", "keepalived");
 
       // When, Then
       moveIn(
@@ -190,7 +188,7 @@ class MigrationE2E {
     var apart = new Migration(cluster, "apart", List.of(cluster.virtualIp(3)), 7443);
     List<LabNode> machines = cluster.nodes().subList(3, 5);
     apart.startDaemons(machines, true);
-    apart.run(first, IN, "Write the resources");
+    apart.run(first, "Write the resources");
     LabNode holder = apart.awaitHolder(machines.subList(0, 1));
     LabNode bridge = nodes.getLast();
     // A new holder announces its address again after five seconds. A user's has held it for longer.
@@ -203,8 +201,7 @@ class MigrationE2E {
         bridge,
         () -> {
           stopOnWorker(machines.getLast());
-          Parallel.run(
-              () -> apart.run(bridge, IN, "Announce the address"), () -> stopOnWorker(holder));
+          Parallel.run(() -> apart.run(bridge, "Announce the address"), () -> stopOnWorker(holder));
         });
     delete(apart);
   }
@@ -217,9 +214,9 @@ class MigrationE2E {
     var other = new Migration(cluster, "other", List.of(address), 6443);
     String manifest = KubeVip.staticPod(cluster, address).replace("plndr-cp-lock", "other");
     nodes.forEach(node -> cluster.write(node, "/etc/kubernetes/manifests/kube-vip.yaml", manifest));
-    other.run(first, IN, "Write the resources");
+    other.run(first, "Write the resources");
     LabNode bridge = other.awaitHolder(nodes);
-    String stop = other.block(IN, STOP).replace("keepalived haproxy", "kube-vip");
+    String stop = other.block(STOP).replace("keepalived haproxy", "kube-vip");
 
     // When, Then
     moveIn(
@@ -236,7 +233,7 @@ class MigrationE2E {
     // Given
     String address = cluster.virtualIp(4);
     var leased = new Migration(cluster, "leased", List.of(address), 6443);
-    var guide = new Guide("from-kube-vip.md", cluster);
+    var guide = new Guide(cluster);
     main.shell(
         first,
         """
@@ -245,12 +242,16 @@ class MigrationE2E {
         """);
     cluster.apply(KubeVip.daemonSet(cluster, address));
     var _ = leased.awaitHolder(nodes);
-    leased.shell(first, guide.block(2).replace(cluster.virtualIp(0), address));
+    leased.shell(
+        first,
+        guide.block("Apply the sample beside kube-vip").replace(cluster.virtualIp(0), address));
 
     // When, Then
     leased.underProbe(
         "from kube-vip's DaemonSet",
-        () -> leased.shell(first, guide.block("Stop the DaemonSet") + guide.block(4)));
+        () ->
+            leased.shell(
+                first, guide.block("Stop the DaemonSet") + guide.block("Delete kube-vip's Lease")));
 
     // When, Then
     LabNode holder = leased.awaitHolder(nodes);
@@ -275,8 +276,8 @@ class MigrationE2E {
         holder,
         "haproxy keepalived",
         "kubectl -n kube-system logs keepalived-$(hostname) | grep 'Entering MASTER STATE'");
-    Parallel.each(others, node -> main.run(node, BACK, START));
-    main.run(first, BACK, "Remove Mainstay");
+    Parallel.each(others, node -> main.run(node, START));
+    main.run(first, "Remove Mainstay");
 
     // Then
     assertThat(
@@ -319,13 +320,13 @@ class MigrationE2E {
             List.of("cp-1", "cp-2")::equals);
 
     // When, then
-    assertThatThrownBy(() -> two.run(first, BACK, "Remove the endpoint"))
+    assertThatThrownBy(() -> two.run(first, "Remove the endpoint"))
         .hasMessageContaining("This node does not hold " + addresses.getLast());
     assertThat(mainstay.endpoint(two.name()).getMetadata().getAnnotations())
         .doesNotContainKey("mainstay.dev/keep");
 
     // When, then
-    two.run(first, BACK, "Gather the addresses");
+    two.run(first, "Gather the addresses");
     assertThat(two.awaitHolder(nodes)).isEqualTo(first);
   }
 
@@ -333,11 +334,11 @@ class MigrationE2E {
     migration.underProbe(
         title,
         () -> {
-          migration.run(bridge, IN, "Forward the port", "Hold the address");
+          migration.run(bridge, "Forward the port", "Hold the address");
           stop.run();
-          migration.run(bridge, IN, "Leave one copy");
-          migration.run(first, IN, "Apply the resources");
-          migration.run(bridge, IN, "Stop forwarding");
+          migration.run(bridge, "Leave one copy");
+          migration.run(first, "Apply the resources");
+          migration.run(bridge, "Stop forwarding");
         });
     assertThat(migration.awaitHolder(cluster.nodes())).isEqualTo(bridge);
   }
@@ -347,11 +348,11 @@ class MigrationE2E {
     migration.underProbe(
         "back to " + pods.replace("haproxy ", "HAProxy and "),
         () -> {
-          migration.run(holder, IN, "Forward the port");
-          migration.run(holder, BACK, "Remove the endpoint", "Make room on the interface");
-          migration.shell(holder, migration.block(BACK, START).replace("haproxy keepalived", pods));
+          migration.run(holder, "Forward the port");
+          migration.run(holder, "Remove the endpoint", "Make room on the interface");
+          migration.shell(holder, migration.block(START).replace("haproxy keepalived", pods));
           migration.shell(holder, "timeout 120 sh -c \"until " + holds + "; do sleep 1; done\"");
-          migration.run(holder, BACK, "Let the other program serve");
+          migration.run(holder, "Let the other program serve");
         });
     assertThat(
             cluster

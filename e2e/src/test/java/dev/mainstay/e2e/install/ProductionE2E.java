@@ -88,7 +88,7 @@ class ProductionE2E {
     try (Stream<Path> files = Files.list(RELEASE)) {
       files.forEach(file -> cluster.nodes().forEach(node -> cluster.copy(node, file, FOLDER)));
     }
-    page = new Guide("production.md", cluster);
+    page = new Guide(cluster);
     store = Store.start(cluster);
     store.installAge(worker);
     prometheus = new PrometheusOperator(cluster, worker);
@@ -109,7 +109,10 @@ class ProductionE2E {
     Parallel.each(cluster.controlPlaneNodes(), node -> run(load, node));
 
     // When
-    run(page.block("Install") + page.block("See that it runs"));
+    run(
+        page.block("Install the chart")
+            + page.block("Apply the sample")
+            + page.block("See that it runs"));
 
     // Then
     mainstay = Mainstay.installed(cluster);
@@ -263,9 +266,9 @@ class ProductionE2E {
         other, FOLDER + "/key.txt", page.run("cat " + FOLDER + "/key.txt", worker) + "\n");
     cluster.copy(other, Checkout.root().resolve("support/fetch-backup.sh"), FOLDER);
     String name = "NAME=" + backup.name() + "\n";
-    String fetch = new Guide("restore.md", cluster).block("Fetch a chosen backup");
+    String fetch = new Guide(cluster).block("Fetch a chosen backup");
     run(store.variables() + name + fetch, other);
-    String read = new Guide("deleted-objects.md", cluster).block("Read an object");
+    String read = new Guide(cluster).block("Read an object");
 
     // When, then
     assertThat(run(name + read, own)).contains("a: Yg==");

@@ -4,11 +4,11 @@ import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.BackupGuide;
-import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.Manual;
 import dev.mainstay.e2e.NewCluster;
 import dev.mainstay.e2e.backup.RestoreSteps;
 import dev.mainstay.e2e.chart.Chart;
@@ -44,9 +44,9 @@ class TopologiesE2E {
     SharedCluster.remove();
     made = NewCluster.of(Mainstay.threeNodes(NAME));
     cluster = made.cluster();
-    guide = new Guide("topologies.md", cluster);
+    guide = new Guide(cluster);
     first = cluster.nodes().getFirst();
-    var _ = new Guide("new-cluster.md", cluster).run(0);
+    var _ = guide.follow("Name the node's address");
   }
 
   @AfterEach
@@ -57,7 +57,7 @@ class TopologiesE2E {
   @Test
   void etcdIsProtectedBehindAnExternalBalancer() {
     // Given
-    String configuration = Checkout.read("docs/topologies.md").split("```(haproxy)?", -1)[1];
+    String configuration = Manual.block("An external load balancer").text();
     for (LabNode node : cluster.nodes()) {
       configuration = configuration.replace("172.30.0.1" + node.index(), node.address());
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.Manual;
 import dev.mainstay.e2e.NodeRotation;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -191,9 +192,7 @@ class UnattendedE2E {
   }
 
   private static String clusterApiCheck() {
-    String page = Checkout.read("docs/automation.md");
-    int start = page.indexOf("# Check that Mainstay has the address\n");
-    return page.substring(start, page.indexOf("```", start));
+    return Manual.block("Check that Mainstay has the address").text();
   }
 
   private static List<String> readiness() {
@@ -204,11 +203,8 @@ class UnattendedE2E {
 
   /** The script that cloud-init makes of the file with this comment. */
   private static String commands(String comment) throws IOException {
-    String page = Checkout.read("docs/automation.md");
-    int start = page.indexOf("#cloud-config\n# " + comment + "\n");
-    assertThat(start).as("the file \"%s\"", comment).isPositive();
     return new YAMLMapper()
-        .readTree(page.substring(start, page.indexOf("```", start)))
+        .readTree(Manual.block(comment).text())
         .at("/runcmd/0")
         .asText()
         .replace("172.30.0.100", cluster.virtualIp(0))

@@ -39,7 +39,7 @@ class CertificatesE2E {
   private static final String NAME = "certificates";
   private static final String VALID = "CertificatesValid";
   private static final String RESTART = "Restart the control plane";
-  private static final String UNCORDON = "Uncordon the node";
+  private static final String UNCORDON = "Uncordon the renewed node";
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /** Signs the API server's certificate again, as one of a year. kubeadm cannot date one back. */
@@ -84,7 +84,7 @@ class CertificatesE2E {
     mainstay.applySamples();
     mainstay.awaitSettled(3, 1, LONG);
     new DrainGuard(mainstay).turnOn();
-    guide = new Guide("certificates.md", cluster);
+    guide = new Guide(cluster);
   }
 
   @AfterAll

@@ -71,7 +71,7 @@ class KubernetesUpgradeE2E {
                 .nodeImage(OLD_NODE)
                 .images(List.of(Mainstay.IMAGE, OLD_ETCD, NEW_PODS)));
     cluster = made.cluster();
-    guide = new Guide("upgrade-kubernetes.md", cluster);
+    guide = new Guide(cluster);
     Parallel.each(cluster.nodes(), node -> guide.run(NAME_IMAGES, node));
     made.create();
     made.join();
@@ -94,10 +94,10 @@ class KubernetesUpgradeE2E {
     // Given
     awaitVersions("v1.33.", "3.5.");
     LabNode worker = cluster.nodes().getLast();
-    var restorePage = new Guide("restore.md", cluster);
+    var restorePage = new Guide(cluster);
     var _ = backups.takeNow();
     for (LabNode node : cluster.controlPlaneNodes()) {
-      var _ = guide.run(restorePage.block("Before the upgrade, on each control-plane node"), node);
+      var _ = guide.run(restorePage.block("Save the files before the upgrade"), node);
     }
     try (var softly = new AutoCloseableSoftAssertions();
         var load =
@@ -114,7 +114,7 @@ class KubernetesUpgradeE2E {
             .doesNotThrowAnyException();
       }
       install("kubeadm", worker);
-      run("On each further node", worker);
+      run("Upgrade the node", worker);
       upgradeKubelet(worker);
 
       awaitVersions("v1.34.", "3.6.");
@@ -136,7 +136,7 @@ class KubernetesUpgradeE2E {
     Instant drained = Instant.now();
     assertThat(guard.permit()).isEqualTo(node.name());
     boolean first = node.equals(cluster.nodes().getFirst());
-    run(first ? "On the first node" : "On each further node", node);
+    run(first ? "Upgrade the cluster" : "Upgrade the node", node);
     upgradeKubelet(node);
     run("Uncordon the node", node);
     guard.awaitIdle();

@@ -4,12 +4,12 @@ import static dev.mainstay.e2e.Mainstay.NAMESPACE;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Drain;
 import dev.mainstay.e2e.DrainGuard;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
+import dev.mainstay.e2e.Manual;
 import dev.mainstay.e2e.lab.AnsiblePlay;
 import dev.mainstay.e2e.lab.ExecResult;
 import dev.mainstay.e2e.lab.KubeadmCluster;
@@ -21,7 +21,6 @@ import dev.mainstay.e2e.support.SharedCluster;
 import dev.mainstay.e2e.support.StaticPods;
 import dev.mainstay.e2e.support.StopAfterFailure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +86,7 @@ class ProtectionE2E {
     assertThat(dryRun.exitCode()).isNotZero();
     assertThat(dryRun.stderr()).contains("mainstay-drain-guard-cp-1", "disruption budget");
     guard.awaitIdle();
-    assertThat(run("maintenance.md", "Ask without draining"))
+    assertThat(follow("Ask without draining"))
         .contains("cp-1 cp-2 cp-3", "drained (server dry run)");
   }
 
@@ -148,9 +147,7 @@ class ProtectionE2E {
   @Order(4)
   void playOfTheManualRebootsOneEmptyNodeAfterTheOther() throws IOException {
     // Given
-    String page = Files.readString(Checkout.root().resolve("docs/maintenance.md"));
-    int start = page.indexOf("- hosts: control_plane");
-    String text = page.substring(start, page.indexOf("```", start));
+    String text = Manual.block("Reboot the control plane").text();
     Map<LabNode, String> daemons =
         firstTwo.stream().collect(Collectors.toMap(node -> node, this::daemonPods));
 
@@ -220,7 +217,7 @@ class ProtectionE2E {
   @Order(7)
   void stepsOfTheManualBringTheAddressBack() {
     // Given an administrator's kubeconfig that names the lost address
-    var guide = new Guide("troubleshooting.md", cluster);
+    var guide = new Guide(cluster);
     LabNode node = guide.nodeWithChart();
     cluster.write(
         node,
@@ -255,7 +252,7 @@ class ProtectionE2E {
   @Order(8)
   void commandOfTheManualRemovesTheGuard() {
     // When
-    var _ = run("install.md", "Remove the deletion guard");
+    var _ = follow("Remove the deletion guard");
 
     // Then
     Waiting.until(
@@ -293,8 +290,8 @@ class ProtectionE2E {
     return cluster.kubectl("delete", "namespace", namespace, "--wait=false");
   }
 
-  private String run(String page, String block) {
-    var guide = new Guide(page, cluster);
+  private String follow(String block) {
+    var guide = new Guide(cluster);
     return guide.run(guide.block(block), cluster.liveControlPlaneNode());
   }
 

@@ -50,8 +50,8 @@ record Neighbours(KubeadmCluster cluster) {
                 .images(List.of(Mainstay.IMAGE, "mainstay/lab-flannel:dev", PodNetwork.DNS_IMAGE)));
     KubeadmCluster cluster = made.cluster();
     var neighbours = new Neighbours(cluster);
-    var ports = new Guide("ports.md", cluster);
-    Parallel.each(cluster.nodes(), n -> ports.run(ports.block("On each node, with firewalld"), n));
+    var ports = new Guide(cluster);
+    Parallel.each(cluster.nodes(), n -> ports.run(ports.block("Open the ports with firewalld"), n));
     made.create();
     // Without --node-ip, the kubelet would now report the virtual IP.
     neighbours.run(cluster.nodes().getFirst(), "lab-network --new-lease");

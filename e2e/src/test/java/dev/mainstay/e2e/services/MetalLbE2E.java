@@ -43,7 +43,7 @@ class MetalLbE2E {
 
   private final Pools pools = new Pools(cluster);
   private final Services services = new Services(cluster);
-  private final Guide guide = new Guide("from-metallb.md", cluster);
+  private final Guide guide = new Guide(cluster);
   private final LabNode admin = guide.nodeWithChart();
   private final Map<Served, OutageProbe> clients = new ConcurrentHashMap<>();
 

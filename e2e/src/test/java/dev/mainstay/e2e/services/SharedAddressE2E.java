@@ -95,7 +95,7 @@ class SharedAddressE2E {
   @Test
   void serviceWithTheVirtualIpAsExternalIpIsSuspectedAndMended() {
     // Given
-    var guide = new Guide("troubleshooting.md", cluster);
+    var guide = new Guide(cluster);
     LabNode node = cluster.node("cp-1");
 
     // When

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
 class FetchGuideTest {
-  private static final String NEWEST = "On the first new machine: fetch";
+  private static final String NEWEST = "Prepare new machines: on the first one";
   private static final String CHOSEN = "Fetch a chosen backup";
   private static final String PREFIX = "a b/r&d";
   private static final String ID = "a".repeat(16);
