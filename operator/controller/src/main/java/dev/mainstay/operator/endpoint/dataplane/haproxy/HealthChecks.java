@@ -47,10 +47,7 @@ record HealthChecks(ConfigWriter file, HealthCheck check) {
   void global() {
     file.line(word("set-var proc.until_401 int(0)"));
     file.line(word("set-var proc.until_403 int(0)"));
-    // lb-entrypoint.sh names lb-token.lua, which fills the map. An older image has no such file.
-    file.line(word(".if defined(MAINSTAY_TOKEN_READER)"));
-    file.line(word("lua-load \"${MAINSTAY_TOKEN_READER}\""));
-    file.line(word(".endif"));
+    file.line(word("lua-load /usr/local/share/lb-token.lua")); // it fills the map
   }
 
   /** Lines of the backend with the API servers. */

@@ -13,7 +13,7 @@ import dev.mainstay.operator.protocol.net.PortSlot;
 
 /**
  * The lines of haproxy.cfg for lb-overflow.lua, which leaves new connections to the other load
- * balancer while this one is full. An older image has no such file.
+ * balancer while this one is full.
  */
 record Overflow(ConfigWriter file, EndpointPlan plan, boolean ipv6) {
   /**
@@ -32,8 +32,8 @@ record Overflow(ConfigWriter file, EndpointPlan plan, boolean ipv6) {
 
   void global() {
     var slot = new PortSlot(plan.slot());
-    line(
-        word("lua-load \"${MAINSTAY_OVERFLOW}\""),
+    file.line(
+        word("lua-load /usr/local/share/lb-overflow.lua"),
         quotedLimit(),
         port(slot.healthPortA()),
         port(slot.healthPortB()),
@@ -41,11 +41,11 @@ record Overflow(ConfigWriter file, EndpointPlan plan, boolean ipv6) {
   }
 
   void clientPort() {
-    line(word("tcp-request content lua.full if { fe_conn ge"), quotedLimit(), word("}"));
+    file.line(word("tcp-request content lua.full if { fe_conn ge"), quotedLimit(), word("}"));
   }
 
   void healthPort() {
-    line(
+    file.line(
         word("http-request return status 200 if { path"),
         roomPath(),
         word("} { lua.has_room -m str yes }"));
@@ -57,11 +57,5 @@ record Overflow(ConfigWriter file, EndpointPlan plan, boolean ipv6) {
         word("/room/"),
         port(ClientPort.of(plan).listeningPort(new PortSlot(plan.slot()))),
         ipv6 ? word("/dual-stack") : word("/ipv4"));
-  }
-
-  private void line(ConfigWord... words) {
-    file.line(word(".if defined(MAINSTAY_OVERFLOW)"));
-    file.line(words);
-    file.line(word(".endif"));
   }
 }
