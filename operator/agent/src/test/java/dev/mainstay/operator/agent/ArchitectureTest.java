@@ -29,6 +29,7 @@ class ArchitectureTest {
       List.of(
           """
           Action AddressSelection NodeSnapshot Keepalived VrrpState Link InterfaceAddress NatChain
+          AddressOptions
           HolderEvidence OrphanedAddresses LastResort FormerAddresses
           HttpResponses ConfigRefusals Departure Adoption Takeover StrayAddressCleanup Reannouncement
           HolderSearch VrrpCounters AddressBridge KeepalivedShutdown KeepalivedWatchdog
@@ -67,7 +68,7 @@ class ArchitectureTest {
         .that(pure)
         .should()
         .onlyDependOnClassesThat(
-            pure.or(resideInAnyPackage("..protocol.(config|net|pool|report)", "java.util.."))
+            pure.or(resideInAnyPackage("..protocol.(config|lines|net|pool|report)", "java.util.."))
                 .or(resideInAnyPackage("org.jspecify.."))
                 .or(
                     DescribedPredicate.describe(

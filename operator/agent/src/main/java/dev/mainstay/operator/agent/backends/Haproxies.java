@@ -2,12 +2,12 @@ package dev.mainstay.operator.agent.backends;
 
 import dev.mainstay.operator.agent.node.EndpointAgentContext;
 import dev.mainstay.operator.agent.node.HostSystem;
+import dev.mainstay.operator.agent.node.SimpleHttpClient;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
 import java.net.Proxy;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 public final class Haproxies implements LoadBalancers {
   private static final Duration TIMEOUT = Duration.ofMillis(300);
   private static final int LONGEST_ANSWER = 16 << 10;
+  private static final int LONGEST_CHECK_MILLIS = 60_000;
   private static final List<String> PROXIES = List.of("apiservers", "last-resort");
 
   /** HAProxy takes commands only from a privileged port. NFS clients use those from 665 on. */
@@ -27,9 +28,11 @@ public final class Haproxies implements LoadBalancers {
 
   private final EndpointAgentContext machine;
   private final List<Integer> ports;
+  private final SimpleHttpClient http;
 
   public Haproxies(EndpointAgentContext machine) {
     this.machine = machine;
+    this.http = new SimpleHttpClient(machine.time()::millis, LONGEST_ANSWER, LONGEST_CHECK_MILLIS);
     this.ports = List.of(machine.slot().healthPortA(), machine.slot().healthPortB());
   }
 
@@ -45,9 +48,9 @@ public final class Haproxies implements LoadBalancers {
   @Override
   public String check(Backend backend, Duration timeout) {
     for (int port : knowing(backend)) {
-      try (var socket = new Socket(Proxy.NO_PROXY)) {
-        return exchange(
-            socket, port, "GET /check/" + backend.name() + " HTTP/1.0\r\n\r\n", timeout);
+      try {
+        return http.get(HostSystem.LOOPBACK.socket(port), "/check/" + backend.name(), timeout)
+            .text();
       } catch (ConnectException e) {
         // It has just stopped, and the other one can make the check.
       } catch (IOException e) {
@@ -145,28 +148,19 @@ public final class Haproxies implements LoadBalancers {
     }
   }
 
-  private static String post(int port, String form) throws IOException {
+  private String post(int port, String form) throws IOException {
     String request =
         "POST /admin HTTP/1.0\r\nContent-Length: %d\r\n\r\n%s".formatted(form.length(), form);
     for (int source = FIRST_SOURCE_PORT; ; source++) {
       try (var socket = new Socket(Proxy.NO_PROXY)) {
         socket.setSoLinger(true, 0); // TIME_WAIT would use the few ports up
         socket.bind(HostSystem.LOOPBACK.socket(source));
-        return exchange(socket, port, request, TIMEOUT);
+        return http.send(socket, HostSystem.LOOPBACK.socket(port), request, TIMEOUT).text();
       } catch (BindException e) {
         if (source == LAST_SOURCE_PORT) {
           throw e;
         }
       }
     }
-  }
-
-  private static String exchange(Socket socket, int port, String request, Duration timeout)
-      throws IOException {
-    socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
-    socket.connect(HostSystem.LOOPBACK.socket(port), Math.toIntExact(TIMEOUT.toMillis()));
-    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    return new String(
-        socket.getInputStream().readNBytes(LONGEST_ANSWER), StandardCharsets.US_ASCII);
   }
 }

@@ -40,7 +40,7 @@ public final class LocalNode implements HostSystem {
 
   /** {@code millis}: a clock that never jumps. */
   public LocalNode(LongSupplier millis) {
-    questions = new SimpleHttpClient(millis);
+    questions = new SimpleHttpClient(millis, 32 << 10, 1000);
     links = new Links(millis);
     connections = new ConnectionPool(() -> millis.getAsLong() * 1_000_000, AnswerLimit.SMALL);
   }
@@ -172,7 +172,11 @@ public final class LocalNode implements HostSystem {
 
   @Override
   public String ask(IpAddress host, int port, String path, Duration patience) {
-    return questions.ask(host, port, path, patience);
+    try {
+      return questions.get(host.socket(port), path, patience).text();
+    } catch (IOException e) {
+      return "";
+    }
   }
 
   @Override

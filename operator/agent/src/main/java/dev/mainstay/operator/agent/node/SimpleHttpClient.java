@@ -3,6 +3,7 @@ package dev.mainstay.operator.agent.node;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -11,39 +12,42 @@ import java.util.Arrays;
 import java.util.function.LongSupplier;
 
 /**
- * A minimal HTTP client, because the JDK's needs several MiB of memory.
+ * A minimal HTTP/1.0 client that reads until the server closes the connection. The JDK's needs
+ * several MiB of memory.
  *
  * @param millis a clock that never jumps
+ * @param largest bytes of an answer
+ * @param wholeMillis a server that sends a few bytes at a time delays the agent at most twice as
+ *     long
  */
-record SimpleHttpClient(LongSupplier millis) {
-  /** A server that sends a few bytes at a time must not delay the agent for much longer. */
-  private static final int WHOLE_ANSWER_MILLIS = 1000;
+public record SimpleHttpClient(LongSupplier millis, int largest, int wholeMillis) {
+  /**
+   * An answer with its headers, and with one character for each byte.
+   *
+   * @param whole false if a limit has ended the reading
+   */
+  public record Answer(String text, boolean whole) {}
 
-  private static final int LARGEST = 32 << 10;
-
-  /** A complete answer, or empty text. */
-  String ask(IpAddress host, int port, String path, Duration patience) {
-    int each = Math.toIntExact(patience.toMillis());
+  /** {@code patience}: for the connection, and for each part of the answer. */
+  public Answer get(InetSocketAddress server, String path, Duration patience) throws IOException {
     try (var socket = new Socket(Proxy.NO_PROXY)) {
-      socket.setSoTimeout(each);
-      socket.connect(host.socket(port), each);
-      socket
-          .getOutputStream()
-          .write(("GET " + path + " HTTP/1.0\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-      return answer(socket);
-    } catch (IOException e) {
-      return "";
+      return send(socket, server, "GET " + path + " HTTP/1.0\r\n\r\n", patience);
     }
   }
 
-  private String answer(Socket socket) throws IOException {
-    long end = millis.getAsLong() + WHOLE_ANSWER_MILLIS;
+  /** The same for any request, with a socket that is not connected yet. */
+  public Answer send(Socket socket, InetSocketAddress server, String request, Duration patience)
+      throws IOException {
+    int each = Math.toIntExact(patience.toMillis());
+    socket.setSoTimeout(each);
+    socket.connect(server, each);
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+    long end = millis.getAsLong() + wholeMillis;
     InputStream in = socket.getInputStream();
     byte[] answer = new byte[1024];
     int length = 0;
     int got = 0;
-    while (got >= 0 && length < LARGEST && millis.getAsLong() < end + WHOLE_ANSWER_MILLIS) {
-      length += got;
+    while (got >= 0 && length < largest && millis.getAsLong() < end + wholeMillis) {
       if (length == answer.length) {
         answer = Arrays.copyOf(answer, 2 * length);
       }
@@ -52,8 +56,9 @@ record SimpleHttpClient(LongSupplier millis) {
         socket.setSoTimeout(1);
       }
       got = in.read(answer, length, answer.length - length);
+      length += Math.max(got, 0);
     }
-    return new String(answer, 0, length, StandardCharsets.ISO_8859_1);
+    return new Answer(new String(answer, 0, length, StandardCharsets.ISO_8859_1), got < 0);
   }
 
   static boolean connects(IpAddress host, int port, int millis) {

@@ -1,14 +1,10 @@
 package dev.mainstay.operator.agent.pages;
 
+import dev.mainstay.operator.agent.node.HostSystem;
+import dev.mainstay.operator.agent.node.SimpleHttpClient;
 import dev.mainstay.operator.protocol.http.Page;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -20,7 +16,6 @@ import java.util.function.Supplier;
  * @param millis a clock that never jumps
  */
 public record LoadBalancerPage(int port, LongSupplier millis) implements Supplier<Page> {
-  private static final int CONNECT_MILLIS = 500;
   private static final int ANSWER_MILLIS = 5000;
 
   /** The agent's heap must have room for several copies. */
@@ -28,30 +23,17 @@ public record LoadBalancerPage(int port, LongSupplier millis) implements Supplie
 
   @Override
   public Page get() {
-    try (var socket = new Socket(Proxy.NO_PROXY)) {
-      socket.setSoTimeout(ANSWER_MILLIS);
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
-      socket
-          .getOutputStream()
-          .write("GET /metrics HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-      return page(answer(socket.getInputStream()));
+    try {
+      SimpleHttpClient.Answer answer =
+          new SimpleHttpClient(millis, LARGEST, ANSWER_MILLIS)
+              .get(HostSystem.LOOPBACK.socket(port), "/metrics", Duration.ofMillis(ANSWER_MILLIS));
+      if (!answer.whole()) {
+        throw new IOException("its metrics are larger than 1 MiB, or take too long");
+      }
+      return page(answer.text());
     } catch (IOException e) {
       return Page.text(503, "this load balancer does not answer: " + e.getMessage() + "\n");
     }
-  }
-
-  /** One character for each byte. The socket's timeout would not end an answer that trickles. */
-  String answer(InputStream in) throws IOException {
-    long end = millis.getAsLong() + ANSWER_MILLIS;
-    var answer = new ByteArrayOutputStream();
-    byte[] piece = new byte[8192];
-    for (int got = in.read(piece); got >= 0; got = in.read(piece)) {
-      if (answer.size() + got > LARGEST || millis.getAsLong() > end) {
-        throw new IOException("its metrics are larger than 1 MiB, or take too long");
-      }
-      answer.write(piece, 0, got);
-    }
-    return answer.toString(StandardCharsets.ISO_8859_1);
   }
 
   static Page page(String text) {

@@ -1,10 +1,8 @@
 package dev.mainstay.operator.agent.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.operator.protocol.http.Page;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -48,14 +46,20 @@ class LoadBalancerPageTest {
 
   @ParameterizedTest(name = "{0} bytes, and {1} ms for each read")
   @CsvSource({"1048577, 0", "100000, 4000"})
-  void tooLargeOrTricklingAnswerIsGivenUp(int bytes, int millis) {
-    // Given
-    var clock = new AtomicLong();
-    var page = new LoadBalancerPage(0, () -> clock.addAndGet(millis));
+  void tooLargeOrTricklingAnswerIsGivenUp(int bytes, int millis) throws IOException {
+    try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      // Given
+      var clock = new AtomicLong();
+      var _ =
+          CompletableFuture.runAsync(() -> serve(server, "HTTP/1.1 200 OK~~" + "x".repeat(bytes)));
 
-    // When, Then
-    assertThatThrownBy(() -> page.answer(new ByteArrayInputStream(new byte[bytes])))
-        .isInstanceOf(IOException.class);
+      // When
+      Page page = new LoadBalancerPage(server.getLocalPort(), () -> clock.addAndGet(millis)).get();
+
+      // Then
+      assertThat(page.code()).isEqualTo(503);
+      assertThat(page.body()).startsWith("this load balancer does not answer");
+    }
   }
 
   private static void serve(ServerSocket server, String answer) {
