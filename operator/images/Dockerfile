@@ -131,7 +131,7 @@ COPY ca-certificates.crt /tmp/ca-certificates.crt
 RUN apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt update -q \
  && apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt upgrade -y -q --with-new-pkgs --no-install-recommends \
  && apt-get -o Acquire::https::CAInfo=/tmp/ca-certificates.crt install -y -q --no-install-recommends \
-      haproxy keepalived iproute2 nftables iputils-arping \
+      haproxy keepalived iproute2 nftables \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/* /var/log/* /tmp/ca-certificates.crt \
       /usr/share/doc /usr/share/man /usr/share/locale /etc/haproxy \
       /usr/share/perl /usr/lib/*/perl /usr/bin/perl* /usr/share/snmp /var/cache/debconf \

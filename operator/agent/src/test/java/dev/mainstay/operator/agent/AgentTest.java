@@ -269,7 +269,7 @@ class AgentTest {
     rounds(1);
 
     // Then
-    assertThat(node.done).anyMatch(c -> c.startsWith("ip addr replace 192.0.2.100/32 dev lo"));
+    assertThat(node.done).anyMatch(c -> c.startsWith("add 192.0.2.100/32 to lo"));
     keepalived("MASTER");
     node.add("192.0.2.100/32", "eth0");
     rounds(1);
@@ -449,9 +449,9 @@ class AgentTest {
     // Then
     assertThat(node.done)
         .containsSubsequence(
-            "ip addr replace 2001:db8::100/128 dev lo valid_lft 10 nodad preferred_lft 0",
-            "ip addr del 2001:db8::100/64 dev eth0",
-            "ip addr replace 2001:db8::100/128 dev eth0 nodad preferred_lft 0",
+            "add 2001:db8::100/128 to lo lasting 10",
+            "remove 2001:db8::100/64 from eth0",
+            "add 2001:db8::100/128 to eth0",
             "advertise 2001:db8::100 on eth0");
   }
 

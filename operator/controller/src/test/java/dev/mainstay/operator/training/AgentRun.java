@@ -93,7 +93,7 @@ final class AgentRun {
   /** Programs that do nothing, in place of those that need rights. */
   private static Path commands(Path root) throws IOException {
     Path folder = Files.createDirectories(root.resolve("bin"));
-    for (String name : List.of("ip", "nft", "arping", "keepalived", "chrt")) {
+    for (String name : List.of("nft", "keepalived", "chrt")) {
       Path program = Files.writeString(folder.resolve(name), "#!/bin/sh\n");
       Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
     }

@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.action;
 
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.node.Keepalived;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -17,8 +18,8 @@ public sealed interface Action {
    */
   record Lend(IpAddress address, int seconds) implements Action {}
 
-  /** Adds an address without a lifetime. {@code options}: as the command ip understands them. */
-  record Add(IpPrefix prefix, String nic, List<String> options) implements Action {}
+  /** Adds an address without a lifetime. */
+  record Add(IpPrefix prefix, String nic, AddressOptions options) implements Action {}
 
   /** Tells the neighbours that this node has the address. */
   record Announce(IpAddress address, String nic) implements Action {}

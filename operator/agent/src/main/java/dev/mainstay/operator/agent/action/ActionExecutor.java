@@ -1,14 +1,12 @@
 package dev.mainstay.operator.agent.action;
 
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.node.AgentContext;
-import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Carries out what the rules decide. */
@@ -23,8 +21,9 @@ public record ActionExecutor(AgentContext machine) {
 
   private void carryOut(Action action) {
     switch (action) {
-      case Action.Lend lend -> lend(lend);
-      case Action.Add add -> add("replace", add.prefix(), add.nic(), add.options());
+      case Action.Lend(IpAddress address, int seconds) ->
+          add("lo", address.hostPrefix(), AddressOptions.lasting(seconds));
+      case Action.Add add -> add(add.nic(), add.prefix(), add.options());
       case Action.Announce(IpAddress address, String nic) -> {
         try {
           announce(address, nic);
@@ -32,15 +31,23 @@ public record ActionExecutor(AgentContext machine) {
           machine.log("%s cannot be announced on %s: %s".formatted(address, nic, e.getMessage()));
         }
       }
-      case Action.Return back ->
-          machine.node().run("ip", "addr", "del", host(back.address()), "dev", "lo");
-      case Action.ForgetNeighbour(Vip vip) ->
-          machine
-              .node()
-              .run("ip", "neigh", "flush", "to", vip.address().toString(), "dev", vip.nic());
+      case Action.Return(IpAddress address) -> {
+        try {
+          machine.node().removeAddress(InterfaceAddress.host("lo", address));
+        } catch (IOException e) {
+          // Its lifetime has ended.
+        }
+      }
+      case Action.ForgetNeighbour(Vip vip) -> {
+        try {
+          machine.node().forgetNeighbour(vip.nic(), vip.address());
+        } catch (IOException e) {
+          // The entry expires by itself.
+        }
+      }
       case Action.Settle(Vip vip) -> {
-        if (add("add", vip.address().hostPrefix(), vip.nic(), List.of())) {
-          ip("del", host(vip.address()), "lo", List.of());
+        if (add(vip.nic(), vip.address().hostPrefix(), AddressOptions.PLAIN)) {
+          remove(InterfaceAddress.host("lo", vip.address()));
         }
       }
       case Action.Renew(String file) ->
@@ -53,60 +60,41 @@ public record ActionExecutor(AgentContext machine) {
     }
   }
 
-  private void lend(Action.Lend lend) {
-    String seconds = Integer.toString(lend.seconds());
-    add("replace", lend.address().hostPrefix(), "lo", List.of("valid_lft", seconds));
-  }
-
-  /**
-   * The address works at once. It is deprecated, so Flannel does not choose it as the node's
-   * address, nor the kernel as an IPv6 source.
-   */
-  private boolean add(String verb, IpPrefix prefix, String nic, List<String> options) {
-    List<String> all = new ArrayList<>(options);
-    if (prefix.address().family() == Family.IPV6) {
-      all.add("nodad");
+  private boolean add(String nic, IpPrefix prefix, AddressOptions options) {
+    try {
+      machine.node().addAddress(nic, prefix, options);
+      return true;
+    } catch (IOException e) {
+      machine.log("cannot add %s to %s: %s".formatted(prefix, nic, e.getMessage()));
+      return false;
     }
-    all.addAll(List.of("preferred_lft", "0"));
-    return ip(verb, prefix.toString(), nic, all);
   }
 
-  /** arping can wait only for whole seconds between two packets, so we call it several times. */
   private void announce(IpAddress address, String nic) throws IOException {
     for (int i = 0; i < ANNOUNCEMENTS && !machine.files().isMuted(address, machine.time()); i++) {
       if (i > 0) {
         machine.time().sleep(PAUSE_MILLIS);
       }
-      switch (address.family()) {
-        case IPV4 ->
-            machine.node().run("arping", "-U", "-q", "-c", "1", "-I", nic, address.toString());
-        case IPV6 -> machine.node().advertise(nic, address);
-      }
+      machine.node().advertise(nic, address);
     }
   }
 
   private void remove(AddressSelection selection, String reason) {
-    for (InterfaceAddress held :
-        InterfaceAddress.parse(machine.node().run("ip", "-o", "addr", "show").text())) {
+    for (InterfaceAddress held : machine.node().interfaceAddresses()) {
       if (selection.includes(held)) {
         machine.log("removing %s from %s: %s".formatted(held.text(), held.nic(), reason));
-        ip("del", held.text(), held.nic(), List.of());
+        remove(held);
       }
     }
   }
 
-  private static String host(IpAddress address) {
-    return address.hostPrefix().toString();
-  }
-
-  private boolean ip(String verb, String address, String nic, List<String> options) {
-    List<String> command = new ArrayList<>(List.of("ip", "addr", verb, address, "dev", nic));
-    command.addAll(options);
-    HostSystem.Output output = machine.node().run(command, "");
-    if (!output.ok()) {
-      machine.log(String.join(" ", command) + ": " + output.text().strip());
+  private void remove(InterfaceAddress held) {
+    try {
+      machine.node().removeAddress(held);
+    } catch (IOException e) {
+      machine.log(
+          "cannot remove %s from %s: %s".formatted(held.text(), held.nic(), e.getMessage()));
     }
-    return output.ok();
   }
 
   private void tolerateSilence(boolean tolerated) {

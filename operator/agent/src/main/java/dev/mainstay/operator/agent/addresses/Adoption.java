@@ -8,6 +8,7 @@ import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.action.AddressSelection.Copies;
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
@@ -88,7 +89,7 @@ public final class Adoption {
         // An interface has an IPv6 address only once, so keepalived could not add its own form.
         actions.add(
             new Remove(new Copies(vip.address(), vip), "changing its prefix length to 128"));
-        actions.add(new Add(vip.address().hostPrefix(), vip.nic(), List.of()));
+        actions.add(new Add(vip.address().hostPrefix(), vip.nic(), AddressOptions.PLAIN));
       }
       actions.add(new Announce(vip.address(), vip.nic()));
       actions.add(

@@ -7,6 +7,7 @@ import dev.mainstay.operator.agent.action.Action.Lend;
 import dev.mainstay.operator.agent.action.Action.Remove;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.action.AddressSelection;
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.node.AgentConfig;
 import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Link;
@@ -35,12 +36,12 @@ public record AddressBridge(int slot) {
   }
 
   public Action begin(IpAddress address) {
-    return new Add(address.hostPrefix(), "lo", List.of("label", label()));
+    return new Add(address.hostPrefix(), "lo", AddressOptions.labelled(label()));
   }
 
   /** Only after keepalived has ended, because it takes an address of any length for its own. */
   public Action answerArp(IpAddress address, String nic) {
-    return new Add(Link.bridgeCopy(address), nic, List.of("noprefixroute"));
+    return new Add(Link.bridgeCopy(address), nic, AddressOptions.NO_PREFIX_ROUTE);
   }
 
   public List<Action> end(IpAddress address, String reason) {

@@ -3,7 +3,6 @@ package dev.mainstay.operator.agent.handover;
 import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.ActionExecutor;
 import dev.mainstay.operator.agent.node.EndpointAgentContext;
-import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.protocol.config.NodeConfig;
 import dev.mainstay.operator.protocol.config.NodeConfig.Keep;
 import dev.mainstay.operator.protocol.net.IpAddress;
@@ -31,8 +30,7 @@ public final class HandoverToKubeVip {
     this.machine = machine;
     this.executor = new ActionExecutor(machine);
     this.bridge = new AddressBridge(machine.slot().number());
-    String addresses = machine.node().run("ip", "-o", "addr", "show", "dev", "lo").text();
-    this.kept = new HashSet<>(bridge.among(InterfaceAddress.parse(addresses)));
+    this.kept = new HashSet<>(bridge.among(machine.node().interfaceAddresses()));
   }
 
   /** Takes one look. Returns whether this node answers for an address. */

@@ -5,6 +5,7 @@ import static dev.mainstay.operator.agent.kernel.Nics.MAC;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -14,11 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * ARP through one packet socket, and neighbour discovery for IPv6 addresses. Starting arping each
- * second would cost a process each time.
- */
-public final class LinuxArp implements Arp {
+/** ARP through one packet socket, and neighbour discovery for IPv6 addresses. */
+public final class LinuxArp implements Arp, AutoCloseable {
   private static final int AF_PACKET = 17;
   private static final short ETH_P_ARP = 0x0806;
   private static final byte[] EVERYBODY = MAC.parseHex("ff:ff:ff:ff:ff:ff");
@@ -47,14 +45,44 @@ public final class LinuxArp implements Arp {
   public void probe(String nic, String mac, IpAddress address) throws IOException {
     if (address.family() == Family.IPV6) {
       ipv6.solicit(nic, address);
-      return;
+    } else {
+      request(nic, mac, new byte[4], address);
     }
+  }
+
+  /** Asks who has an address. An IPv4 neighbour learns that this node has the source. */
+  public void ask(String nic, IpAddress source, IpAddress address) throws IOException {
+    if (address.family() == Family.IPV6) {
+      ipv6.solicit(nic, address);
+    } else {
+      new DatagramSocket(source.socket(0)).close(); // throws unless this node has the source
+      request(nic, Nics.mac(nic), source.bytes(), address);
+    }
+  }
+
+  /** Tells all neighbours that this node has the address. */
+  public void announce(String nic, IpAddress address) throws IOException {
+    if (address.family() == Family.IPV6) {
+      ipv6.advertise(nic, address);
+    } else {
+      ask(nic, address, address);
+    }
+  }
+
+  /** The replies to this interface that have arrived since the last call. */
+  public List<Reply> repliesTo(String nic) throws IOException {
+    String mac = Nics.mac(nic);
+    return replies().stream().filter(reply -> reply.to().equals(mac)).toList();
+  }
+
+  private void request(String nic, String mac, byte[] sender, IpAddress address)
+      throws IOException {
     if (socket == null) {
       socket = new NativeSocket(AF_PACKET, networkOrder(ETH_P_ARP));
     }
     byte[] own = MAC.parseHex(mac);
     ByteBuffer frame = ByteBuffer.allocate(END).put(EVERYBODY).put(own).putShort(ETH_P_ARP);
-    frame.put(FORMAT).putShort(REQUEST).put(own);
+    frame.put(FORMAT).putShort(REQUEST).put(own).put(sender);
     frame.put(TARGET_IP, address.bytes());
     socket.send(frame.array(), sockaddr(nic));
   }
@@ -102,5 +130,14 @@ public final class LinuxArp implements Arp {
   @Override
   public Set<String> ownHardwareAddresses() throws IOException {
     return Nics.hardwareAddresses();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (ipv6) {
+      if (socket != null) {
+        socket.close();
+      }
+    }
   }
 }

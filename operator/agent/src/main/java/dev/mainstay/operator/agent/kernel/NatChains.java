@@ -40,7 +40,8 @@ public final class NatChains {
   public static List<NatChain> read() throws IOException {
     List<NatChain> found = new ArrayList<>();
     var dump =
-        new Netlink.Dump("nftables", NETLINK_NETFILTER, NFT_MSG_GETCHAIN, Netlink.struct(HEADER));
+        new Netlink.Request(
+            "nftables", NETLINK_NETFILTER, NFT_MSG_GETCHAIN, Netlink.struct(HEADER));
     var _ =
         Netlink.read(
             dump,

@@ -16,16 +16,18 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 
-/** A raw socket of 64-bit Linux. No call blocks. For one thread at a time. */
+/** A raw socket of 64-bit Linux. Only {@link #awaitMessages} blocks. For one thread at a time. */
 final class NativeSocket implements AutoCloseable {
   static final int AF_INET = 2;
   static final int AF_INET6 = 10;
   static final int AF_NETLINK = 16;
   static final int IPPROTO_TCP = 6;
 
+  private static final int EINTR = 4;
   private static final int EAGAIN = 11;
+  private static final int ENOBUFS = 105;
   private static final int SOCK_RAW = 3;
-  private static final int SOCK_NONBLOCK = 0x800;
+  private static final int MSG_DONTWAIT = 0x40;
   private static final int SOCK_CLOEXEC = 0x80000;
 
   /** The kernel fills at most this much with one part of a netlink answer. */
@@ -70,7 +72,7 @@ final class NativeSocket implements AutoCloseable {
     state = memory.allocate(Linker.Option.captureStateLayout());
     buffer = memory.allocate(BUFFER_BYTES, Integer.BYTES);
     address = memory.allocate(ADDRESS_BYTES);
-    int type = SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC;
+    int type = SOCK_RAW | SOCK_CLOEXEC;
     try {
       descriptor =
           (int) call("socket", () -> (int) SOCKET.invokeExact(state, family, type, protocol));
@@ -102,16 +104,35 @@ final class NativeSocket implements AutoCloseable {
     long length = message.length;
     call(
         "sendto",
-        () -> (long) SENDTO.invokeExact(state, descriptor, buffer, length, 0, address, to.length));
+        () ->
+            (long)
+                SENDTO.invokeExact(
+                    state, descriptor, buffer, length, MSG_DONTWAIT, address, to.length));
   }
 
   /** The next message, in the machine's byte order. Throws if none is waiting. */
   ByteBuffer receive() throws IOException {
-    long length =
-        call(
-            "recv", () -> (long) RECV.invokeExact(state, descriptor, buffer, buffer.byteSize(), 0));
-    return ByteBuffer.wrap(buffer.asSlice(0, length).toArray(JAVA_BYTE))
+    return ByteBuffer.wrap(buffer.asSlice(0, recv(MSG_DONTWAIT)).toArray(JAVA_BYTE))
         .order(ByteOrder.nativeOrder());
+  }
+
+  /** Waits until messages arrive or are lost, and discards at most this many. */
+  void awaitMessages(int most) throws IOException {
+    try {
+      for (int i = 0; i < most; i++) {
+        var _ = recv(i == 0 ? 0 : MSG_DONTWAIT);
+      }
+    } catch (IOException e) {
+      int errno = state.get(JAVA_INT, ERRNO);
+      if (errno != EAGAIN && errno != ENOBUFS && errno != EINTR) {
+        throw e;
+      }
+    }
+  }
+
+  private long recv(int flags) throws IOException {
+    return call(
+        "recv", () -> (long) RECV.invokeExact(state, descriptor, buffer, buffer.byteSize(), flags));
   }
 
   /** The same, but empty if none is waiting. */
@@ -160,6 +181,7 @@ final class NativeSocket implements AutoCloseable {
           case 1 -> "not permitted";
           case 2, 93, 97 -> "the kernel does not support it";
           case 11, 105 -> "the kernel's buffers are full";
+          case 17 -> "it exists already";
           case 99 -> "this node does not have the address";
           case 101, 113 -> "no route";
           default -> "failed";

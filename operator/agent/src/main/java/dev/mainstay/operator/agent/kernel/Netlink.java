@@ -4,9 +4,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/** Reads a list from the kernel one message at a time, so its length costs no memory. */
+/** Sends requests to the kernel. A list is read one message at a time, so it costs no memory. */
 final class Netlink {
   private static final short NLM_F_REQUEST_DUMP = 0x301;
+  private static final short NLM_F_REQUEST_ACK = 0x5;
   private static final short NLMSG_ERROR = 2;
   private static final short NLMSG_DONE = 3;
 
@@ -22,20 +23,36 @@ final class Netlink {
     boolean read(ByteBuffer message) throws IOException;
   }
 
-  /** The request for a list. {@code name}: for errors. */
-  record Dump(String name, int protocol, short type, ByteBuffer body) {}
+  /** {@code name}: for errors. */
+  record Request(String name, int protocol, short type, ByteBuffer body) {}
 
   /** Returns false if the reader did. */
-  static boolean read(Dump dump, Reader reader) throws IOException {
-    int length = HEADER + dump.body.capacity();
+  static boolean read(Request asked, Reader reader) throws IOException {
+    return request(asked, NLM_F_REQUEST_DUMP, reader);
+  }
+
+  /** Throws if the kernel refuses. {@code flags}: the NLM_F_ bits of this kind of change. */
+  static void change(Request change, int flags) throws IOException {
+    var _ = request(change, (short) (NLM_F_REQUEST_ACK | flags), _ -> true);
+  }
+
+  /** Appends an attribute, see netlink(7). */
+  static void attribute(ByteBuffer message, int type, byte[] value) {
+    int start = message.position();
+    message.putShort((short) (Integer.BYTES + value.length)).putShort((short) type).put(value);
+    message.position(start + aligned(Integer.BYTES + value.length));
+  }
+
+  private static boolean request(Request asked, short flags, Reader reader) throws IOException {
+    int length = HEADER + asked.body.capacity();
     byte[] request = new byte[length];
     ByteBuffer.wrap(request)
         .order(ByteOrder.nativeOrder())
         .putInt(length)
-        .putShort(dump.type)
-        .putShort(NLM_F_REQUEST_DUMP)
-        .put(HEADER, dump.body, 0, dump.body.capacity());
-    try (var socket = new NativeSocket(NativeSocket.AF_NETLINK, dump.protocol)) {
+        .putShort(asked.type)
+        .putShort(flags)
+        .put(HEADER, asked.body, 0, asked.body.capacity());
+    try (var socket = new NativeSocket(NativeSocket.AF_NETLINK, asked.protocol)) {
       socket.send(request, struct(SOCKADDR).putShort((short) NativeSocket.AF_NETLINK).array());
       while (true) {
         // The kernel writes each part before the call for the previous one returns.
@@ -45,7 +62,7 @@ final class Netlink {
           if (type == NLMSG_DONE || type == NLMSG_ERROR) {
             int errno = -part.getInt(at + HEADER);
             if (errno != 0) {
-              throw NativeSocket.failure(dump.name, errno);
+              throw NativeSocket.failure(asked.name, errno);
             }
             return true;
           }

@@ -46,7 +46,7 @@ public final class NftRules {
   }
 
   /** {@code names}: by the type of their attribute. */
-  private static Netlink.Dump rules(byte family, Map<Short, String> names) {
+  private static Netlink.Request rules(byte family, Map<Short, String> names) {
     int size =
         names.values().stream().mapToInt(name -> HEADER + Netlink.aligned(name.length() + 1)).sum();
     ByteBuffer body = Netlink.struct(HEADER + size).put(family).position(HEADER);
@@ -56,7 +56,7 @@ public final class NftRules {
           body.putShort((short) (HEADER + name.length)).putShort(type).put(name);
           body.position(Netlink.aligned(body.position()));
         });
-    return new Netlink.Dump("nftables", NETLINK_NETFILTER, NFT_MSG_GETRULE, body);
+    return new Netlink.Request("nftables", NETLINK_NETFILTER, NFT_MSG_GETRULE, body);
   }
 
   private static byte protocol(Family family) {
@@ -68,7 +68,7 @@ public final class NftRules {
     byte protocol = protocol(family);
     var stamp = new StringBuilder().append(count(protocol, table));
     var dump =
-        new Netlink.Dump(
+        new Netlink.Request(
             "nftables", NETLINK_NETFILTER, NFT_MSG_GETTABLE, Netlink.struct(HEADER).put(protocol));
     var _ =
         Netlink.read(

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * Service. For one thread at a time.
  */
 public final class Routing {
-  private static final int NETLINK_ROUTE = 0;
+  static final int NETLINK_ROUTE = 0;
   private static final short RTM_GETLINK = 18;
-  private static final short RTM_NEWADDR = 20;
+  static final short RTM_NEWADDR = 20;
   private static final short RTM_GETADDR = 22;
 
-  /** Interfaces, IPv4 addresses and IPv6 addresses. */
-  private static final int GROUPS = 0x1 | 0x10 | 0x100;
+  // Groups of events.
+  private static final int LINKS = 0x1;
+  private static final int ADDRESSES = 0x10 | 0x100;
 
   /**
    * Sizes of the structs ifinfomsg and ifaddrmsg. Both have the interface's number at the same
@@ -36,8 +37,9 @@ public final class Routing {
 
   private static final int IFLA_ADDRESS = 1;
   private static final int IFLA_IFNAME = 3;
-  private static final int IFA_ADDRESS = 1;
-  private static final int IFA_LOCAL = 2;
+  static final int IFA_ADDRESS = 1;
+  static final int IFA_LOCAL = 2;
+  static final int IFA_LABEL = 3;
   private static final int UP_AND_RUNNING = 0x1 | 0x40;
   private static final int LOOPBACK = 0x8;
   private static final int MOST_EVENTS = 1000;
@@ -48,14 +50,21 @@ public final class Routing {
   public record Device(
       int index, String name, boolean up, boolean loopback, @Nullable String mac) {}
 
-  /** {@code flags}: the kernel's IFA_F_ bits. */
-  public record Address(int device, InetAddress ip, int length, int flags) {}
+  /**
+   * An address of an interface.
+   *
+   * @param flags the kernel's IFA_F_ bits
+   * @param label such as {@code eth0:ms0}; empty text without one
+   * @param hasPeer on a point-to-point link, the length belongs to the other end
+   */
+  public record Address(
+      int device, InetAddress ip, int length, int flags, String label, boolean hasPeer) {}
 
   public List<Device> devices() throws IOException {
     List<Device> all = new ArrayList<>();
     var _ =
         Netlink.read(
-            new Netlink.Dump("interfaces", NETLINK_ROUTE, RTM_GETLINK, Netlink.struct(LINK)),
+            new Netlink.Request("interfaces", NETLINK_ROUTE, RTM_GETLINK, Netlink.struct(LINK)),
             message -> all.add(device(message)));
     return all;
   }
@@ -64,7 +73,7 @@ public final class Routing {
     List<Address> all = new ArrayList<>();
     var _ =
         Netlink.read(
-            new Netlink.Dump("addresses", NETLINK_ROUTE, RTM_GETADDR, Netlink.struct(ADDRESS)),
+            new Netlink.Request("addresses", NETLINK_ROUTE, RTM_GETADDR, Netlink.struct(ADDRESS)),
             message -> !isIp(message) || all.add(address(message)));
     return all;
   }
@@ -76,7 +85,7 @@ public final class Routing {
   public boolean changed(List<Address> known) throws IOException {
     NativeSocket socket = events;
     if (socket == null) {
-      events = subscribe();
+      events = subscribe(LINKS | ADDRESSES);
       return true;
     }
     boolean changed = false;
@@ -94,19 +103,29 @@ public final class Routing {
     return true;
   }
 
+  /** Calls the listener whenever addresses have changed, until the kernel cannot be watched. */
+  public static void watchAddresses(Runnable listener) throws IOException {
+    try (NativeSocket socket = subscribe(ADDRESSES)) {
+      while (true) {
+        socket.awaitMessages(MOST_EVENTS);
+        listener.run();
+      }
+    }
+  }
+
   private static boolean repeats(ByteBuffer event, List<Address> known) throws IOException {
     return event.getShort(Integer.BYTES) == RTM_NEWADDR
         && known.contains(address(after(Netlink.HEADER, event)));
   }
 
   @SuppressWarnings("MustBeClosedChecker") // the socket closes its arena
-  private static NativeSocket subscribe() throws IOException {
+  private static NativeSocket subscribe(int groups) throws IOException {
     var socket = new NativeSocket(NativeSocket.AF_NETLINK, NETLINK_ROUTE, Arena.ofShared());
     try {
       socket.bind(
           Netlink.struct(Netlink.SOCKADDR)
               .putShort((short) NativeSocket.AF_NETLINK)
-              .putInt(8, GROUPS)
+              .putInt(8, groups)
               .array());
       return socket;
     } catch (IOException e) {
@@ -136,20 +155,23 @@ public final class Routing {
     ByteBuffer attributes = after(ADDRESS, message);
     byte[] local = bytes(attributes, IFA_LOCAL);
     byte[] ip = local.length > 0 ? local : bytes(attributes, IFA_ADDRESS);
+    String label = NatChains.text(attributes, IFA_LABEL); // by default the interface's name
     return new Address(
         message.getInt(INDEX),
         message.get(0) == NativeSocket.AF_INET
             ? InetAddress.getByAddress(ip)
             : Inet6Address.getByAddress(null, ip, -1),
         Byte.toUnsignedInt(message.get(1)),
-        Byte.toUnsignedInt(message.get(2)));
+        Byte.toUnsignedInt(message.get(2)),
+        label.contains(":") ? label : "",
+        !Arrays.equals(ip, bytes(attributes, IFA_ADDRESS)));
   }
 
-  private static ByteBuffer after(int header, ByteBuffer message) {
+  static ByteBuffer after(int header, ByteBuffer message) {
     return Netlink.slice(message, header, message.limit() - header);
   }
 
-  private static byte[] bytes(ByteBuffer attributes, int type) {
+  static byte[] bytes(ByteBuffer attributes, int type) {
     ByteBuffer value = NatChains.attribute(attributes, type);
     byte[] bytes = new byte[value.remaining()];
     value.get(bytes);

@@ -56,7 +56,7 @@ final class SocketDiag {
     instruction(request, JUMP, WORD, 2 * WORD);
     var _ =
         Netlink.read(
-            new Netlink.Dump("sock_diag", NETLINK_SOCK_DIAG, TCPDIAG_GETSOCK, request),
+            new Netlink.Request("sock_diag", NETLINK_SOCK_DIAG, TCPDIAG_GETSOCK, request),
             socket -> more.test(connection(socket, socket.get(0))));
   }
 

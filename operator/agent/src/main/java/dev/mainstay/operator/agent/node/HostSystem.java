@@ -1,8 +1,10 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +55,17 @@ public interface HostSystem {
 
   List<Link> links();
 
+  /** All addresses, as the kernel has them now; none if it does not tell. */
+  List<InterfaceAddress> interfaceAddresses();
+
+  /** Adds an address, or gives it a new lifetime. */
+  void addAddress(String nic, IpPrefix prefix, AddressOptions options) throws IOException;
+
+  void removeAddress(InterfaceAddress held) throws IOException;
+
+  /** Removes what the kernel has learned about the hardware address of a neighbour. */
+  void forgetNeighbour(String nic, IpAddress address) throws IOException;
+
   /**
    * Asks the neighbours by ARP or neighbour discovery who has the addresses, which are of the
    * source's family.
@@ -62,7 +75,7 @@ public interface HostSystem {
    */
   Map<IpAddress, List<String>> neighbours(String nic, IpAddress source, List<IpAddress> addresses);
 
-  /** Tells the neighbours once that this node has an IPv6 address. Needs NET_RAW. */
+  /** Tells the neighbours once that this node has the address. Needs NET_RAW. */
   void advertise(String nic, IpAddress address) throws IOException;
 
   /**

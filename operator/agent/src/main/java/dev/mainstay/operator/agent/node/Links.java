@@ -9,7 +9,9 @@ import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +73,21 @@ final class Links {
         .map(device -> link(device, byDevice.getOrDefault(device.index(), List.of())))
         .filter(link -> !link.addresses().isEmpty())
         .toList();
+  }
+
+  static List<InterfaceAddress> addresses(List<Device> devices, List<Address> addresses) {
+    Map<Integer, String> names = new HashMap<>();
+    devices.forEach(device -> names.put(device.index(), device.name()));
+    List<InterfaceAddress> all = new ArrayList<>();
+    for (Address one : addresses) {
+      String nic = names.get(one.device());
+      if (nic != null) {
+        prefix(one.ip(), one.length())
+            .map(p -> new InterfaceAddress(nic, p.address(), one.hasPeer() ? null : p, one.label()))
+            .ifPresent(all::add);
+      }
+    }
+    return all;
   }
 
   private static Link link(Device device, List<Address> own) {

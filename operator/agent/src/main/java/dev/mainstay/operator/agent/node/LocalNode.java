@@ -1,13 +1,22 @@
 package dev.mainstay.operator.agent.node;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
+import dev.mainstay.operator.agent.kernel.AddressOptions;
+import dev.mainstay.operator.agent.kernel.Arp;
+import dev.mainstay.operator.agent.kernel.LinuxArp;
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.agent.kernel.NatChains;
-import dev.mainstay.operator.agent.kernel.NeighbourDiscovery;
 import dev.mainstay.operator.agent.kernel.NftRules;
+import dev.mainstay.operator.agent.kernel.Routing;
+import dev.mainstay.operator.agent.kernel.RoutingChanges;
 import dev.mainstay.operator.protocol.http.AnswerLimit;
 import dev.mainstay.operator.protocol.http.ConnectionPool;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import dev.mainstay.operator.protocol.net.IpPrefix;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,6 +37,9 @@ public final class LocalNode implements HostSystem {
   private static final int KILLED = 128 + 9;
 
   private static final int CONNECT_MILLIS = 200;
+
+  /** Neighbours answer within a millisecond; the rest is for a busy machine. */
+  private static final int REPLY_MILLIS = 150;
 
   /** No command of nft. */
   private static final String END = "mainstay";
@@ -82,7 +94,7 @@ public final class LocalNode implements HostSystem {
     }
   }
 
-  static String text(Process process) throws IOException {
+  private static String text(Process process) throws IOException {
     try (var output = process.getInputStream()) {
       return new String(output.readAllBytes(), StandardCharsets.UTF_8);
     }
@@ -156,17 +168,53 @@ public final class LocalNode implements HostSystem {
   }
 
   @Override
+  public List<InterfaceAddress> interfaceAddresses() {
+    try {
+      var kernel = new Routing();
+      return Links.addresses(kernel.devices(), kernel.addresses());
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public void addAddress(String nic, IpPrefix prefix, AddressOptions options) throws IOException {
+    RoutingChanges.add(nic, prefix, options);
+  }
+
+  @Override
+  public void removeAddress(InterfaceAddress held) throws IOException {
+    RoutingChanges.remove(held.nic(), held.address(), held.prefix());
+  }
+
+  @Override
+  public void forgetNeighbour(String nic, IpAddress address) throws IOException {
+    RoutingChanges.forgetNeighbour(nic, address);
+  }
+
+  @Override
   public Map<IpAddress, List<String>> neighbours(
       String nic, IpAddress source, List<IpAddress> addresses) {
-    return source.family() == Family.IPV4
-        ? NeighbourQuestions.arping(nic, source, addresses)
-        : NeighbourQuestions.solicit(nic, addresses);
+    try (var arp = new LinuxArp()) {
+      for (IpAddress address : addresses) {
+        arp.ask(nic, source, address);
+      }
+      Thread.sleep(REPLY_MILLIS);
+      return arp.repliesTo(nic).stream()
+          .distinct()
+          .collect(groupingBy(Arp.Reply::address, mapping(Arp.Reply::from, toList())));
+    } catch (IOException e) {
+      return Map.of(); // as if nobody had answered
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Map.of();
+    }
   }
 
   @Override
   public void advertise(String nic, IpAddress address) throws IOException {
-    try (var discovery = new NeighbourDiscovery()) {
-      discovery.advertise(nic, address);
+    try (var arp = new LinuxArp()) {
+      arp.announce(nic, address);
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.mainstay.operator.agent.pool;
 
+import dev.mainstay.operator.agent.node.InterfaceAddress;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,7 +46,10 @@ final class Strays {
     host.log(
         "removing %s from %s: left over from an earlier keepalived"
             .formatted(address, link.name()));
-    var _ =
-        host.node().run("ip", "addr", "del", address.hostPrefix().toString(), "dev", link.name());
+    try {
+      host.node().removeAddress(InterfaceAddress.host(link.name(), address));
+    } catch (IOException e) {
+      host.log("cannot remove %s: %s".formatted(address, e.getMessage()));
+    }
   }
 }

@@ -8,6 +8,7 @@ import dev.mainstay.operator.agent.action.Action.Log;
 import dev.mainstay.operator.agent.action.Action.Renew;
 import dev.mainstay.operator.agent.action.Action.Return;
 import dev.mainstay.operator.agent.addresses.HolderEvidence.Verdict;
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.node.NodeSnapshot;
 import dev.mainstay.operator.agent.node.VrrpState;
 import dev.mainstay.operator.protocol.config.NodeConfig.Vip;
@@ -125,11 +126,7 @@ final class OrphanedAddresses {
   /** keepalived can remove the address later only if it has keepalived's label. */
   private static List<Action> restore(NodeSnapshot snapshot, Vip vip) {
     String label = snapshot.active().all().vrrp(vip.address()).map(Vrrp::label).orElse("");
-    var add =
-        new Add(
-            vip.address().hostPrefix(),
-            vip.nic(),
-            label.isEmpty() ? List.of() : List.of("label", label));
+    var add = new Add(vip.address().hostPrefix(), vip.nic(), AddressOptions.labelled(label));
     return snapshot.lends(vip)
         ? List.of(add)
         : List.of(add, new Announce(vip.address(), vip.nic()));

@@ -1,12 +1,11 @@
 package dev.mainstay.operator.agent.watchdog;
 
+import dev.mainstay.operator.agent.kernel.Routing;
 import dev.mainstay.operator.agent.node.AgentContext;
 import dev.mainstay.operator.agent.node.HostSystem;
 import dev.mainstay.operator.agent.node.Link;
 import dev.mainstay.operator.protocol.net.IpAddress;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,8 +16,8 @@ import java.util.function.Consumer;
  * Tells keepalived within milliseconds when the node loses an address from which it speaks VRRP.
  *
  * <p>With the profile Fast, a backup takes over 150 ms after the last advertisement that it heard.
- * An ordinary thread of a saturated node may wait longer for a core. So this one and its child have
- * the real-time priority of keepalived.
+ * An ordinary thread of a saturated node may wait longer for a core. So this one has the real-time
+ * priority of keepalived.
  */
 public final class SourceWatch {
   private static final String PRIORITY = "10";
@@ -86,20 +85,13 @@ public final class SourceWatch {
     Path thread = Files.readSymbolicLink(Path.of("/proc/thread-self")).getFileName();
     // Children of this thread would inherit the priority, so they get an ordinary one.
     var _ = node.run("chrt", "--reset-on-fork", "--rr", "--pid", PRIORITY, thread.toString());
-    Process monitor = new ProcessBuilder("ip", "-o", "monitor", "address").start();
-    var _ = node.run("chrt", "--rr", "--pid", PRIORITY, Long.toString(monitor.pid()));
-    try (BufferedReader changes = monitor.inputReader(StandardCharsets.UTF_8)) {
-      while (changes.readLine() != null) {
-        while (changes.ready()) {
-          var _ = changes.readLine(); // one look serves for all of them
-        }
-        observe(node.links());
-        // The kernel tells its listeners one after the other, so that look may have come too early.
-        machine.time().sleep(2);
-        observe(node.links());
-      }
-    } finally {
-      monitor.destroyForcibly();
-    }
+    Routing.watchAddresses(
+        () -> {
+          observe(node.links());
+          // The kernel tells its listeners one after the other, so that look may have come too
+          // early.
+          machine.time().sleep(2);
+          observe(node.links());
+        });
   }
 }

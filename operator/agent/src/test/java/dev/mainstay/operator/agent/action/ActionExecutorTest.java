@@ -36,7 +36,7 @@ class ActionExecutorTest {
     executor.carryOut(List.of(new Announce(ADDRESS, "eth0")));
 
     // Then
-    assertThat(node.done).hasSize(3).containsOnly("arping -U -q -c 1 -I eth0 192.0.2.100");
+    assertThat(node.done).hasSize(3).containsOnly("advertise 192.0.2.100 on eth0");
     assertThat(node.millis()).isEqualTo(40);
   }
 
@@ -47,9 +47,7 @@ class ActionExecutorTest {
 
     // Then
     assertThat(node.done)
-        .containsExactly(
-            "ip addr replace 192.0.2.100/32 dev lo valid_lft 3 preferred_lft 0",
-            "ip addr del 192.0.2.100/32 dev lo");
+        .containsExactly("add 192.0.2.100/32 to lo lasting 3", "remove 192.0.2.100/32 from lo");
   }
 
   @Test

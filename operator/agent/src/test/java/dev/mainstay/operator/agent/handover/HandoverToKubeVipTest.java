@@ -36,7 +36,7 @@ class HandoverToKubeVipTest {
     assertThat(keep.observe()).isTrue();
     assertThat(node.addresses()).containsExactly("192.0.2.100/32 eth0", "192.0.2.100/32 lo");
     node.signal(10, "TERM");
-    node.run("ip", "addr", "del", "192.0.2.100/32", "dev", "eth0");
+    node.remove("192.0.2.100/32", "eth0");
     assertAnswers();
   }
 
@@ -106,7 +106,7 @@ class HandoverToKubeVipTest {
     assertThat(keep.observe()).isTrue();
     assertThat(node.addresses())
         .containsExactlyInAnyOrder("192.0.2.100/32 lo", "192.0.2.100/31 eth0");
-    assertThat(node.done).noneMatch(command -> command.contains("valid_lft"));
+    assertThat(node.done).noneMatch(command -> command.contains("lasting"));
   }
 
   /** It must not begin again when nobody answers for a moment. */

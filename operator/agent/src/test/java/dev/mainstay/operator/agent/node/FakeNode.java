@@ -1,5 +1,6 @@
 package dev.mainstay.operator.agent.node;
 
+import dev.mainstay.operator.agent.kernel.AddressOptions;
 import dev.mainstay.operator.agent.kernel.NatChain;
 import dev.mainstay.operator.protocol.net.IpAddress;
 import dev.mainstay.operator.protocol.net.IpAddress.Family;
@@ -18,10 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * A node in memory, with a clock that advances only when the agent waits. Its kernel has addresses,
- * which the command {@code ip} changes.
- */
+/** A node in memory, with a clock that advances only when the agent waits. */
 public final class FakeNode implements HostSystem, Time {
   private final List<InterfaceAddress> held = new ArrayList<>();
 
@@ -91,6 +89,11 @@ public final class FakeNode implements HostSystem, Time {
     held.add(new InterfaceAddress(nic, prefix.address(), prefix, label));
   }
 
+  /** Removes an address, as keepalived or people do. */
+  public void remove(String cidr, String nic) {
+    held.removeIf(h -> h.text().equals(cidr) && h.nic().equals(nic));
+  }
+
   /** Addresses besides the node's own ones, each with its interface. */
   public List<String> addresses() {
     return held.stream().skip(2).map(h -> h.text() + " " + h.nic()).toList();
@@ -111,40 +114,33 @@ public final class FakeNode implements HostSystem, Time {
             .map(Map.Entry::getValue)
             .findFirst()
             .orElse("");
-    if (line.startsWith("ip -o addr show")) {
-      return new Output(0, show());
-    }
-    if (line.startsWith("ip addr")) {
-      done.add(line);
-      return new Output(change(command) ? 0 : 2, "");
-    }
-    if (command.getFirst().equals("arping")) {
-      done.add(line);
-    }
     return new Output(failure.startsWith("Error") ? 1 : 0, failure);
   }
 
-  private boolean change(List<String> command) {
-    String cidr = command.get(3);
-    String nic = command.get(5);
-    boolean known = held.removeIf(h -> h.text().equals(cidr) && h.nic().equals(nic));
-    if (!command.get(2).equals("del")) {
-      String label = command.contains("label") ? command.get(command.indexOf("label") + 1) : "";
-      add(IpPrefix.of(cidr), nic, label);
-      return true;
-    }
-    return known;
+  @Override
+  public List<InterfaceAddress> interfaceAddresses() {
+    return List.copyOf(held);
   }
 
-  private String show() {
-    var text = new StringBuilder();
-    for (InterfaceAddress h : held) {
-      text.append(
-          "1: %s    inet %s scope global %s\\       valid_lft forever preferred_lft forever%n"
-              .formatted(h.nic(), h.text(), h.label().isEmpty() ? h.nic() : h.label()));
-    }
-    return text.toString();
+  @Override
+  public void addAddress(String nic, IpPrefix prefix, AddressOptions options) {
+    boolean forever = options.seconds() == AddressOptions.FOREVER;
+    done.add(
+        "add %s to %s%s".formatted(prefix, nic, forever ? "" : " lasting " + options.seconds()));
+    held.removeIf(h -> prefix.equals(h.prefix()) && h.nic().equals(nic));
+    add(prefix, nic, options.label());
   }
+
+  @Override
+  public void removeAddress(InterfaceAddress gone) throws IOException {
+    done.add("remove %s from %s".formatted(gone.text(), gone.nic()));
+    if (!held.removeIf(h -> h.text().equals(gone.text()) && h.nic().equals(gone.nic()))) {
+      throw new IOException("this node does not have the address");
+    }
+  }
+
+  @Override
+  public void forgetNeighbour(String nic, IpAddress address) {}
 
   @Override
   public String nft(String line) {

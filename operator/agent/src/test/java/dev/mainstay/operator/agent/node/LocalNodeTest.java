@@ -143,10 +143,25 @@ class LocalNodeTest {
     Link link =
         Links.of(
                 List.of(new Routing.Device(2, "eth0", true, false, null)),
-                List.of(new Routing.Address(2, InetAddress.ofLiteral(ip), 24, flags)))
+                List.of(new Routing.Address(2, InetAddress.ofLiteral(ip), 24, flags, "", false)))
             .getFirst();
 
     assertThat(link.unstable()).hasSize(unstable);
     assertThat(link.tentative()).hasSize(tentative);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "192.0.2.100, false, 192.0.2.100/24",
+    "192.0.2.100, true, 192.0.2.100",
+    "2001:db8::100, false, 2001:db8::100/24"
+  })
+  void lengthOfAPeerIsNotTakenForTheAddress(String ip, boolean hasPeer, String text) {
+    List<InterfaceAddress> held =
+        Links.addresses(
+            List.of(new Routing.Device(2, "tun0", true, false, null)),
+            List.of(new Routing.Address(2, InetAddress.ofLiteral(ip), 24, 0, "", hasPeer)));
+
+    assertThat(held).extracting(InterfaceAddress::text).containsExactly(text);
   }
 }

@@ -208,7 +208,7 @@ class PoolAgentTest {
     pool.capacity(text);
     PoolReport holding = pool.run(500);
     String filter = pool.node.loaded.getLast();
-    pool.node.run("ip", "addr", "del", HELD, "dev", "eth0");
+    pool.node.remove(HELD, "eth0");
 
     // When
     PoolReport report = pool.run(100);

@@ -164,7 +164,7 @@ final class PoolNetwork {
       holders.remove(one.name);
       if (millis - killedAt.computeIfAbsent(one.name, _ -> millis) >= BACK_OFF_MILLIS) {
         killedAt.remove(one.name);
-        one.node.run("ip", "addr", "del", ADDRESS + "/32", "dev", "eth0");
+        one.node.remove(ADDRESS + "/32", "eth0");
         one.startKeepalived();
         one.reportState("BACKUP");
       }
@@ -214,7 +214,10 @@ final class PoolNetwork {
                 .anyMatch(other -> !held || other.compareTo(one.name) < 0);
     boolean holds = enabled.getOrDefault(one.name, false) && !yields;
     if (holds != held) {
-      one.node.run("ip", "addr", holds ? "add" : "del", ADDRESS + "/32", "dev", "eth0");
+      one.node.remove(ADDRESS + "/32", "eth0");
+      if (holds) {
+        one.node.add(ADDRESS + "/32", "eth0");
+      }
       one.reportState(holds ? "MASTER" : "BACKUP");
       one.woken = true;
       if (holds) {

@@ -78,7 +78,7 @@ final class SimulatedNode {
   }
 
   void release(String nic) {
-    node.run("ip", "addr", "del", VIP + "/32", "dev", nic);
+    node.remove(VIP + "/32", nic);
     held.update(node.links());
   }
 

@@ -92,7 +92,7 @@ class AddressGuardTest {
 
     holder.run(millis, "b"); // the node's own answer proves nothing
 
-    assertThat(holder.node.done).noneMatch(line -> line.startsWith("ip addr del"));
+    assertThat(holder.node.done).noneMatch(line -> line.startsWith("remove "));
     assertThat(holder.node.done.contains("kill -KILL 10")).isEqualTo(killed);
     assertThat(holder.arp.probes).isBetween(1, 3 * millis / 1000 + 6);
   }
@@ -116,7 +116,7 @@ class AddressGuardTest {
     String[] others = other == null ? new String[0] : new String[] {other};
     holder.run(1000);
     holder.state = state;
-    holder.node.run("ip", "addr", "del", "192.0.2.100/32", "dev", "eth0");
+    holder.node.remove("192.0.2.100/32", "eth0");
     holder.run(1000, others);
     holder.process = 'Z';
 
@@ -131,7 +131,7 @@ class AddressGuardTest {
     holder.run(2000);
     holder.process = 'S';
     holder.state = "BACKUP";
-    holder.node.run("ip", "addr", "del", "192.0.2.100/32", "dev", "eth0");
+    holder.node.remove("192.0.2.100/32", "eth0");
 
     holder.run(700);
     assertThat(holder.node.addresses()).containsOnly(HELD, "192.0.2.100/32 lo");

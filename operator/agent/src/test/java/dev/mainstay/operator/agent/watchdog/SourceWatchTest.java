@@ -26,7 +26,7 @@ class SourceWatchTest {
   @Test
   void lossIsToldAndLogged() {
     // When
-    node.run("ip", "addr", "del", "192.0.2.11/24", "dev", "eth0");
+    node.remove("192.0.2.11/24", "eth0");
     watch.observe(node.links());
     watch.observe(node.links());
 
@@ -51,8 +51,8 @@ class SourceWatchTest {
   @Test
   void lookThatFailsSaysNothing() {
     // When
-    node.run("ip", "addr", "del", "192.0.2.11/24", "dev", "eth0");
-    node.run("ip", "addr", "del", "127.0.0.1/8", "dev", "lo");
+    node.remove("192.0.2.11/24", "eth0");
+    node.remove("127.0.0.1/8", "lo");
     watch.observe(node.links());
 
     // Then

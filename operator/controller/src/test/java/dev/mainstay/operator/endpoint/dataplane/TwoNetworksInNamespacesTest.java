@@ -95,8 +95,14 @@ class TwoNetworksInNamespacesTest extends ImageTestBase {
             mv /run/cp-1/vip/.new /run/cp-1/vip/cp-1.conf
             for _ in $(seq 100); do grep -q Stopped /run/cp-1/log && break || sleep 0.2; done
             sleep 3
-            ip netns exec cp-2 arping -q -c 1 -w 3 -I eth0 $FIRST && echo "first answers"
-            ip netns exec cp-2 arping -q -c 1 -w 3 -I eth1 $SECOND && echo "second answers"
+            # An attempt to connect makes the kernel ask by ARP.
+            answers() {
+              ip -n cp-2 neigh flush to $1
+              ip netns exec cp-2 timeout 3 bash -c ": </dev/tcp/$1/1" 2>/dev/null
+              ip -n cp-2 neigh show to $1 dev $2 | grep -q lladdr
+            }
+            answers $FIRST eth0 && echo "first answers"
+            answers $SECOND eth1 && echo "second answers"
             grep -q Stopped /run/cp-1/log && echo "keepalived has ended"
             """);
 
