@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Fetches a backup of etcd from Mainstay's bucket, with the keys and the restore tools that belong to it.
 #   bash fetch-backup.sh list | newest | NAME
-# It only reads from the bucket. docs/restore.md explains the variables.
+# It only reads from the bucket. docs/recovery.md#fetch-a-backup-from-the-bucket explains the variables.
 set -euo pipefail
 umask 077
 export LC_ALL=C TZ=UTC
@@ -115,7 +115,7 @@ choose_backup() {
   [[ -n $found ]] || fail "the bucket has no backup $1. Choose one from: bash $0 list"
   if [[ $found == *$'\n'* ]]; then
     table <<<"$found" >&2
-    fail "these backups may belong to different clusters (see docs/restore.md). Choose one, and run: bash $0 NAME"
+    fail "these backups may belong to different clusters (see docs/recovery.md#fetch-a-backup-from-the-bucket). Choose one, and run: bash $0 NAME"
   fi
   echo "$found"
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Recovers a kubeadm cluster's etcd by running Mainstay's script "restore" on its nodes. See docs/restore.md.
+# Recovers a kubeadm cluster's etcd by running Mainstay's script "restore" on its nodes. See docs/recovery.md.
 # It keeps no state: each run decides from what the nodes say, so a second run finishes the first.
 # It avoids what bash 3.2 and BSD's programs lack, because macOS has those.
 set -o pipefail
@@ -182,7 +182,7 @@ ask_nodes() {
       [[ ${facts[i]} != *'unknown command "facts"'* ]] || facts[i]=$'\nfacts=0\n'
       [[ $(fact "$i" facts) =~ ^($FACTS_FORMAT)?$ ]] ||
         fail "$script on ${nodes[i]} is from another version of Mainstay than this script." \
-          "Copy it from a node that has the right one, or use the commands for single nodes: docs/restore.md"
+          "Copy it from a node that has the right one, or use the commands for single nodes: docs/recovery.md#restore-from-a-node"
       [[ -n $(fact "$i" facts) ]] || remedy="Each node needs a login without a password prompt, root or sudo without one, and $script.
 If a node is lost, make sure that it is switched off, and add: --gone NODE"
       if is "$i" busy; then
@@ -312,7 +312,7 @@ plan_backup() {
     plan="Restore $name on ${nodes[first]}. That loses all changes of the last $age."
     return
   done <<<"$backups"
-  fail "none of these nodes has the backup $1." "Choose one from the table, or fetch it from the bucket: docs/restore.md"
+  fail "none of these nodes has the backup $1." "Choose one from the table, or fetch it from the bucket: docs/recovery.md#fetch-a-backup-from-the-bucket"
 }
 
 plan_rebuild() {
@@ -408,7 +408,7 @@ plan_least_loss() {
     [[ -n $(fact "$i" revision) ]] || unknown="$unknown $i"
     [[ -n $best ]] && ! is_above "$(fact "$i" revision)" "$(fact "$best" revision)" || best=$i
   done
-  ((sources > 0)) || fail "these nodes have neither data nor a backup." "Fetch one from the bucket: docs/restore.md"
+  ((sources > 0)) || fail "these nodes have neither data nor a backup." "Fetch one from the bucket: docs/recovery.md#fetch-a-backup-from-the-bucket"
   [[ -z $unknown ]] || ((sources == 1)) || fail "it is unknown how new the data of $(names "$unknown") is." "$choose"
   if [[ -z $best ]] || is_above "$saved" "$(fact "$best" revision)"; then plan_backup "$newest"; else plan_rebuild "$best"; fi
 }
@@ -543,7 +543,7 @@ report() {
   source=$(fact "$last" restored-backup)
   say "${source:-The data of the member} was restored on $(fact "$last" restored-node) at $restored." \
     "The old data is in member.before-* in etcd's data directory. It has all Secrets, so delete it when all is well."
-  [[ -z $gone ]] || say "Before a gone node returns, see docs/restore.md#a-node-that-was-off."
+  [[ -z $gone ]] || say "Before a gone node returns, see docs/recovery.md#a-node-that-was-off."
 }
 
 end() {

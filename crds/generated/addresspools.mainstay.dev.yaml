@@ -194,7 +194,7 @@ spec:
                 - address
                 x-kubernetes-list-type: map
               conditions:
-                description: Conditions of the pool. See docs/services.md.
+                description: Conditions of the pool. See docs/reasons.md.
                 items:
                   properties:
                     lastTransitionTime:

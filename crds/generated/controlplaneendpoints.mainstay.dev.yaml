@@ -63,7 +63,7 @@ spec:
                 properties:
                   detectPartialFailures:
                     default: true
-                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, releases the virtual IPs to the other nodes. Needs three nodes and the provider HAProxyKeepalived: docs/partial-failures.md. With any provider, false also stops avoiding an API server with a bad certificate or a slow etcd member."
+                    description: "Whether a node that still runs but cannot serve clients, for example behind a firewall, releases the virtual IPs to the other nodes. Needs three nodes and the provider HAProxyKeepalived: docs/failover.md#partial-failures. With any provider, false also stops avoiding an API server with a bad certificate or a slow etcd member."
                     type: boolean
                   preempt:
                     default: false
@@ -461,7 +461,7 @@ spec:
                 maxLength: 16
                 type: string
               conditions:
-                description: Conditions of the endpoint. See docs/conditions.md.
+                description: Conditions of the endpoint. See docs/reasons.md.
                 items:
                   properties:
                     lastTransitionTime:
@@ -525,7 +525,7 @@ spec:
                           maxLength: 40
                           type: string
                         cause:
-                          description: Cause of the move. See docs/conditions.md#causes-of-a-move.
+                          description: Cause of the move. See docs/reasons.md#causes-of-a-move.
                           maxLength: 64
                           type: string
                         from:
@@ -585,7 +585,7 @@ spec:
                         maxLength: 40
                         type: string
                       cause:
-                        description: Cause of the move. See docs/conditions.md#causes-of-a-move.
+                        description: Cause of the move. See docs/reasons.md#causes-of-a-move.
                         maxLength: 64
                         type: string
                       from:

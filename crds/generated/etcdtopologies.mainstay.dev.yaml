@@ -99,14 +99,14 @@ spec:
                 properties:
                   mode:
                     default: Observe
-                    description: "Recommend fills status.plannedActions with recommended actions and their commands. Repair also removes a dead member whose Node was deleted, runs NOSPACE recovery on a full database, and moves the leadership off a cordoned node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled must be true."
+                    description: "Recommend fills status.plannedActions with recommended actions and their commands. Repair also removes a dead member whose Node was deleted, runs NOSPACE recovery on a full database, and moves the leadership off a cordoned node: docs/etcd.md#automatic-repairs. For that, the chart's value maintenance.enabled must be true."
                     enum:
                     - Observe
                     - Recommend
                     - Repair
                     type: string
                   moveSlowLeader:
-                    description: "Moves etcd's leadership off a member whose disk is much slower than those of the others: docs/slow-members.md. It works in every mode, and no mode turns it on. The chart's value maintenance.enabled must be true."
+                    description: "Moves etcd's leadership off a member whose disk is much slower than those of the others: docs/etcd.md#a-slow-member. It works in every mode, and no mode turns it on. The chart's value maintenance.enabled must be true."
                     type: boolean
                 type: object
               backup:
@@ -117,7 +117,7 @@ spec:
                     type: boolean
                   intervalMinutes:
                     default: 15
-                    description: "Minutes between backups. A restore usually loses at most one interval of writes, but can lose more: backups can fail, stop without a quorum, and are at least an hour apart while a voter is missing. See docs/backup-design.md."
+                    description: "Minutes between backups. A restore usually loses at most one interval of writes, but can lose more: backups can fail, stop without a quorum, and are at least an hour apart while a voter is missing. See docs/backup.md#schedule-and-retention."
                     maximum: 1440.0
                     minimum: 5.0
                     type: integer
@@ -801,7 +801,7 @@ spec:
                 pattern: "^[0-9a-f]{16}$"
                 type: string
               conditions:
-                description: Conditions of etcd. See docs/etcd-conditions.md.
+                description: Conditions of etcd. See docs/reasons.md.
                 items:
                   properties:
                     lastTransitionTime:
@@ -932,7 +932,7 @@ spec:
                         - step
                         type: object
                       reason:
-                        description: Machine-readable state of the drain guard. See docs/etcd-conditions.md.
+                        description: Machine-readable state of the drain guard. See docs/reasons.md.
                         maxLength: 64
                         type: string
                       unguarded:
@@ -1350,7 +1350,7 @@ spec:
                       maxLength: 40
                       type: string
                     type:
-                      description: Type of the action. See docs/etcd-repairs.md#recommendations.
+                      description: Type of the action. See docs/etcd.md#recommendations.
                       enum:
                       - Defragment
                       - DisarmNoSpace

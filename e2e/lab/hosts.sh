@@ -32,7 +32,7 @@ run() { bash "$out/check/container.sh" "$1" "$test.sh" "${@:2}" 2>&1 | tee -a "$
 case $test in
   network-managers)
     stage
-    sed -n '/^# Keep the virtual IPs/,/^\x60/{/^\x60/!p}' docs/distributions.md >"$out/check/advice"
+    sed -n '/^# Keep the virtual IPs/,/^\x60/{/^\x60/!p}' docs/ports.md >"$out/check/advice"
     bash "$LAB/images.sh" network-managers
     cases=("${@:2}") failed=
     (($# > 1)) || cases=(networkd-{default,static,advised} networkd-{default,advised}-dhcp NetworkManager{,-dhcp})

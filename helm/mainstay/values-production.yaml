@@ -1,5 +1,5 @@
 # What a production cluster should add to the defaults, which have the backups and all guards. Each part needs a
-# choice of yours, so remove its comment signs. See docs/production.md.
+# choice of yours, so remove its comment signs. See docs/install.md.
 
 # The Secret of the bucket for the off-site copy. samples/production.yaml names it too.
 # backup:

@@ -18,6 +18,6 @@ $file has the image for $(platform_of "$image") ($(du -h "$file" | cut -f1)). On
   ctr -n k8s.io images import $(basename "$file")
 or, with CRI-O:
   skopeo copy docker-archive:$(basename "$file") containers-storage:$image
-Then follow docs/production.md, with this option for the image:
+Then follow docs/install.md, with this option for the image:
   --set-string image.repository=${image%:*},image.tag=${image##*:}
 TEXT

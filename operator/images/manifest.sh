@@ -72,7 +72,7 @@ directory=$(dirname "$prefix")
   refuse "DIRECTORY \"$directory\" cannot be written. Name another one, or leave DIRECTORY out."
 cat >"$prefix-operator.yaml" <<TEXT
 # Mainstay's namespace, CRDs and operator. Apply this file first, with kubectl apply --server-side.
-# Do not use it with kubectl delete, which would also remove what the virtual IPs need. See docs/manifests.md.
+# Do not use it with kubectl delete, which would also remove what the virtual IPs need. See docs/install.md#plain-manifests.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -82,7 +82,7 @@ metadata:
 $objects
 TEXT
 {
-  echo "# Apply this file when the CRDs of ${prefix##*/}-operator.yaml are established. See docs/manifests.md."
+  echo "# Apply this file when the CRDs of ${prefix##*/}-operator.yaml are established. See docs/install.md#plain-manifests."
   sed "s/VIRTUAL_IP/$address/" "$chart/samples/mainstay.yaml"
 } >"$prefix-resources.yaml"
-echo "Wrote $prefix-operator.yaml and $prefix-resources.yaml. docs/manifests.md says how to apply them."
+echo "Wrote $prefix-operator.yaml and $prefix-resources.yaml. docs/install.md#plain-manifests says how to apply them."

@@ -42,7 +42,7 @@ docker push "$registry/mainstay:$tag"
 cat <<TEXT
 
 Pushed $registry/mainstay:$tag for $built. PLATFORM chooses linux/amd64 or linux/arm64.
-Install it, with your virtual IP in place of 172.30.0.100 (docs/production.md has the steps before and after):
+Install it, with your virtual IP in place of 172.30.0.100 (docs/install.md has the steps before and after):
   helm install mainstay helm/mainstay --namespace mainstay-system --create-namespace \\
     --set-string image.repository=$registry/mainstay,image.tag=$tag
   kubectl label --overwrite namespace mainstay-system pod-security.kubernetes.io/enforce=privileged

@@ -95,7 +95,7 @@ Without a registry, on each control-plane node instead:
 
 ARCH is amd64 or arm64. CRI-O has no ctr: see docs/install.md.
 
-**To install**, follow docs/production.md in this folder, without \`make push\`. \`image.repository\` is
+**To install**, follow docs/install.md in this folder, without \`make push\`. \`image.repository\` is
 \`$registry/mainstay\`, or \`REGISTRY/mainstay\` if you have pushed the image.
 
 **To upgrade**, read CHANGELOG.md for each version after yours. This command keeps your other values, so push the image to
@@ -108,8 +108,8 @@ The chart contains the CRDs. To manage them yourself, apply \`mainstay-$version-
 TEXT
 ((status != 0)) || cat >>"$dist/INSTALL.md" <<TEXT
 
-**Without Helm**, write these two files, with your virtual IP in place of 172.30.0.100, and follow docs/manifests.md from
-"Apply them". If you have pushed the image, set \`image\` to its new name:
+**Without Helm**, write these two files, with your virtual IP in place of 172.30.0.100, and follow docs/install.md#plain-manifests from
+"Apply them in this order". If you have pushed the image, set \`image\` to its new name:
 
     image=$image
     sed "s|$image|\$image|g" mainstay-$version-operator.yaml >mainstay-operator.yaml

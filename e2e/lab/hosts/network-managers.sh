@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # network-managers.sh networkd-(default|static|advised)[-dhcp] | NetworkManager[-dhcp]
 # A real network manager configures eth0 of cp-1. "static" is that value of KeepConfiguration. "advised" runs the
-# commands of docs/distributions.md while cp-1 has the virtual IPs.
+# commands of docs/ports.md#distributions while cp-1 has the virtual IPs.
 # shellcheck source=/dev/null
 . /check/common.sh
 case=$1

@@ -7,10 +7,10 @@ spec:
   topology: Stacked
   backup:
     keepDays: 7
-    # Create the Secret first, and list it in the chart's backup.secrets. See docs/production.md.
+    # Create the Secret first, and list it in the chart's backup.secrets. See docs/backup.md.
     # offsite: {secretRef: {name: etcd-backup}}
   actions:
-    # Moves etcd's leadership off a member with a slow disk. See docs/slow-members.md.
+    # Moves etcd's leadership off a member with a slow disk. See docs/etcd.md#a-slow-member.
     moveSlowLeader: true
-    # Lets Mainstay remove a dead member and run NOSPACE recovery. See docs/etcd-repairs.md.
+    # Lets Mainstay remove a dead member and run NOSPACE recovery. See docs/etcd.md#automatic-repairs.
     # mode: Repair

@@ -36,5 +36,5 @@ spec:
     images:                     # no default: the image that the chart names
       haproxy: mainstay.invalid/mainstay:dev
       keepalived: mainstay.invalid/mainstay:dev
-  kubernetesService: APIServers # or VirtualIP: pods use the first virtual IP (docs/kubernetes-service.md)
+  kubernetesService: APIServers # or VirtualIP: pods use the first virtual IP (docs/endpoint.md#let-pods-use-the-virtual-ip)
   paused: false

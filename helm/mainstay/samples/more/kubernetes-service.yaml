@@ -1,5 +1,5 @@
 # Pods reach the API through the virtual IP. This needs the chart value kubernetesService.enabled, and
-# --endpoint-reconciler-type=none on every API server: docs/kubernetes-service.md has the commands.
+# --endpoint-reconciler-type=none on every API server: docs/endpoint.md#let-pods-use-the-virtual-ip has the commands.
 apiVersion: mainstay.dev/v1alpha1
 kind: ControlPlaneEndpoint
 metadata:

@@ -82,7 +82,7 @@ conditions:
   status: "Unknown"
   reason: "NotObserved"
   message: "No ConfigMap of kubeadm was found, so nothing was checked. Let the other\
-    \ nodes use a virtual IP: docs/distributions.md."
+    \ nodes use a virtual IP: docs/ports.md#distributions."
   observedGeneration: 1
   lastTransitionTime: "2026-01-01T00:00:00Z"
 - type: "ColdStartSafe"

@@ -6,7 +6,7 @@ import dev.mainstay.e2e.lab.LabNode;
 import java.time.Duration;
 
 /**
- * The command for the whole cluster, as {@code docs/restore.md} shows it. It runs on {@code
+ * The command for the whole cluster, as {@code docs/recovery.md} shows it. It runs on {@code
  * client}, and reaches a real sshd on each node as a user with sudo.
  */
 public record ClusterRestore(KubeadmCluster cluster, LabNode client, Guide page) {

@@ -92,7 +92,7 @@ public final class Guide {
     NextImage.tag(cluster, Mainstay.IMAGE, "registry.example.com/mainstay:" + Checkout.version());
   }
 
-  /** Waits for the address, a backup and the drain guard, as {@code docs/production.md} says. */
+  /** Waits for the address, a backup and the drain guard, as {@code docs/install.md} says. */
   public static void awaitProduction(KubeadmCluster cluster) {
     var page = new Guide(cluster);
     var _ = page.run(page.block("See that it runs"), cluster.liveControlPlaneNode());

@@ -37,7 +37,7 @@ public record AddressPoolStatus(
         @Nullable List<AddressStatus> addresses,
     @Size(max = 64) @JsonPropertyDescription("The nodes that run the pool's agent.")
         @Nullable List<SpeakerStatus> nodes,
-    @Size(max = 32) @JsonPropertyDescription("Conditions of the pool. See docs/services.md.")
+    @Size(max = 32) @JsonPropertyDescription("Conditions of the pool. See docs/reasons.md.")
         @Nullable List<Condition> conditions,
     @JsonPropertyDescription("The observation that this status is based on.") @Nullable Probe probe,
     @Size(max = 16)

@@ -17,7 +17,7 @@ public record BackupSpec(
         @JsonPropertyDescription(
             "Minutes between backups. A restore usually loses at most one interval of writes,"
                 + " but can lose more: backups can fail, stop without a quorum, and are at least an"
-                + " hour apart while a voter is missing. See docs/backup-design.md.")
+                + " hour apart while a voter is missing. See docs/backup.md#schedule-and-retention.")
         int intervalMinutes,
     @Default("8")
         @Min(2)

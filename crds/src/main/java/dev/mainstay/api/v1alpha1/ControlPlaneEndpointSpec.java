@@ -207,7 +207,7 @@ public record ControlPlaneEndpointSpec(
           @JsonPropertyDescription(
               "Whether a node that still runs but cannot serve clients, for example behind a"
                   + " firewall, releases the virtual IPs to the other nodes. Needs three nodes and"
-                  + " the provider HAProxyKeepalived: docs/partial-failures.md. With any provider,"
+                  + " the provider HAProxyKeepalived: docs/failover.md#partial-failures. With any provider,"
                   + " false also stops avoiding an API server with a bad certificate or a slow"
                   + " etcd member.")
           @Nullable Boolean detectPartialFailures) {

@@ -48,7 +48,7 @@ public record ControlPlaneEndpointStatus(
         @Nullable FailoverStatus failover,
     @JsonPropertyDescription("Status of switchovers (planned moves).")
         @Nullable SwitchoverStatus switchover,
-    @Size(max = 32) @JsonPropertyDescription("Conditions of the endpoint. See docs/conditions.md.")
+    @Size(max = 32) @JsonPropertyDescription("Conditions of the endpoint. See docs/reasons.md.")
         @Nullable List<Condition> conditions,
     @JsonPropertyDescription("The observation that this status is based on.") @Nullable Probe probe,
     @Size(max = 16)
@@ -204,7 +204,7 @@ public record ControlPlaneEndpointStatus(
           Kind kind,
       @Required
           @Size(max = 64)
-          @JsonPropertyDescription("Cause of the move. See docs/conditions.md#causes-of-a-move.")
+          @JsonPropertyDescription("Cause of the move. See docs/reasons.md#causes-of-a-move.")
           String cause,
       @Size(max = 16) @JsonPropertyDescription("Nodes whose replicas saw the move.")
           @Nullable List<@Size(max = 253) String> observers,

@@ -230,13 +230,13 @@ public record EtcdTopologySpec(
               "Recommend fills status.plannedActions with recommended actions and their"
                   + " commands. Repair also removes a dead member whose Node was deleted, runs"
                   + " NOSPACE recovery on a full database, and moves the leadership off a cordoned"
-                  + " node: docs/etcd-repairs.md. For that, the chart's value maintenance.enabled"
+                  + " node: docs/etcd.md#automatic-repairs. For that, the chart's value maintenance.enabled"
                   + " must be true.")
           ActionMode mode,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT)
           @JsonPropertyDescription(
               "Moves etcd's leadership off a member whose disk is much slower than those of the"
-                  + " others: docs/slow-members.md. It works in every mode, and no mode turns it on."
+                  + " others: docs/etcd.md#a-slow-member. It works in every mode, and no mode turns it on."
                   + " The chart's value maintenance.enabled must be true.")
           boolean moveSlowLeader) {
     public Actions {

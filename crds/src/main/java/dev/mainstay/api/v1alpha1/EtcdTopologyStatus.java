@@ -63,7 +63,7 @@ public record EtcdTopologyStatus(
     @JsonPropertyDescription("The probe that this status is based on.") @Nullable Probe probe,
     @Size(max = 20) @JsonPropertyDescription("Changes of the state, oldest first.")
         @Nullable List<Transition> history,
-    @Size(max = 32) @JsonPropertyDescription("Conditions of etcd. See docs/etcd-conditions.md.")
+    @Size(max = 32) @JsonPropertyDescription("Conditions of etcd. See docs/reasons.md.")
         @Nullable List<Condition> conditions,
     @Size(max = 32)
         @JsonPropertyDescription(

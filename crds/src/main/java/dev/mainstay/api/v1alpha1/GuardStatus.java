@@ -18,8 +18,7 @@ public record GuardStatus(
     @Required
         @Size(max = 64)
         @JsonInclude
-        @JsonPropertyDescription(
-            "Machine-readable state of the drain guard. See docs/etcd-conditions.md.")
+        @JsonPropertyDescription("Machine-readable state of the drain guard. See docs/reasons.md.")
         String reason,
     @Required
         @Size(max = 1024)

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** One thing that a person should do. Either {@code command} or {@code blockedBy} is set. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record PlannedAction(
-    @Required
-        @JsonPropertyDescription("Type of the action. See docs/etcd-repairs.md#recommendations.")
+    @Required @JsonPropertyDescription("Type of the action. See docs/etcd.md#recommendations.")
         ActionType type,
     @JsonProperty("memberID")
         @Pattern("^[0-9a-f]{16}$")
@@ -46,10 +45,7 @@ public record PlannedAction(
       @Required @JsonPropertyDescription("The check that fails.") Gate gate,
       @Required @Size(max = 512) @JsonPropertyDescription("Why the check fails.") String message) {}
 
-  /**
-   * Conditions that must be met before anybody changes etcd. docs/etcd-repairs.md explains each
-   * one.
-   */
+  /** Conditions that must be met before anybody changes etcd. docs/etcd.md explains each one. */
   public enum Gate {
     NotPaused,
     ObservationFresh,

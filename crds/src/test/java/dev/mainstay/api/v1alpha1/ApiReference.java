@@ -6,17 +6,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes the text of {@code docs/api.md} from CRDs. */
+/**
+ * Writes the generated part of {@code docs/api.md} from CRDs. It leaves the status to {@code
+ * kubectl explain}, and the form of names to the API server's messages.
+ */
 final class ApiReference {
-  private static final String HEAD =
-      """
-      # API reference
+  /** The text above this line is written by hand. */
+  static final String MARKER =
+      "<!-- The rest is generated from the records in crds: ./mvnw -pl crds test -Dgolden.update=true -->\n";
 
-      This page is generated from the CRDs. To change it, change the records in `crds`, and run
-      `./mvnw -pl crds test -Dgolden.update=true`.
-
-      `[]` marks the items of a list. A required field is required only if its parent is there.
-      """;
+  /** Has the fields of Kubernetes' label selector, which need no rows. */
+  private static final String SELECTOR = ".nodeSelector";
 
   private ApiReference() {}
 
@@ -27,8 +27,15 @@ final class ApiReference {
     }
   }
 
-  static String page(List<JsonNode> crds) {
-    return HEAD + crds.stream().map(ApiReference::kind).collect(joining());
+  /** Returns the page with its generated part replaced. */
+  static String page(String old, List<JsonNode> crds) {
+    int marker = old.indexOf(MARKER);
+    if (marker < 0) {
+      throw new IllegalArgumentException("docs/api.md lacks the line " + MARKER);
+    }
+    return old.substring(0, marker)
+        + MARKER
+        + crds.stream().map(ApiReference::kind).collect(joining());
   }
 
   /** The fields below {@code part}, which is spec or status; each parent before its children. */
@@ -56,31 +63,55 @@ final class ApiReference {
   }
 
   private static String kind(JsonNode crd) {
-    String kind = crd.at("/spec/names/kind").asText();
-    var text = new StringBuilder("\n## " + kind + "\n\n");
-    text.append(
-        "API version: `%s/%s`. Scope: %s. Short name: %s.\n"
-            .formatted(
-                crd.at("/spec/group").asText(),
-                crd.at("/spec/versions/0/name").asText(),
-                crd.at("/spec/scope").asText(),
-                codes(crd.at("/spec/names/shortNames"))));
-    for (String part : List.of("spec", "status")) {
-      text.append("\n### %s %s\n\n".formatted(kind, part));
-      text.append("| field | type | default | limits | description |\n|---|---|---|---|---|\n");
-      fields(crd, part).forEach(field -> text.append(row(field)));
-    }
-    List<JsonNode> rules = schema(crd).findValues("x-kubernetes-validations");
-    if (!rules.isEmpty()) {
-      text.append("\n### %s rules\n\n".formatted(kind));
-      text.append("The API server also refuses a resource with one of these messages:\n\n");
-      rules.stream()
-          .flatMap(JsonNode::valueStream)
-          .map(rule -> rule.required("message").asText())
-          .distinct()
-          .forEach(message -> text.append("- " + prose(message) + "\n"));
-    }
-    return text.toString();
+    return """
+
+    ## %s
+
+    Short name: %s. Columns of `kubectl get`: %s.
+
+    | field of `spec` | values | default | description |
+    |---|---|---|---|
+    %s
+    The API server also refuses a resource with these messages:
+
+    %s"""
+        .formatted(
+            crd.at("/spec/names/kind").asText(),
+            codes(crd.at("/spec/names/shortNames")),
+            columns(crd),
+            fields(crd, "spec").stream()
+                .filter(field -> !field.path().contains(SELECTOR + "."))
+                .map(ApiReference::row)
+                .collect(joining()),
+            rules(crd));
+  }
+
+  private static String columns(JsonNode crd) {
+    String usual = columns(crd, 0);
+    String wide = columns(crd, 1);
+    return wide.isEmpty() ? usual : usual + ". `-o wide` adds " + wide;
+  }
+
+  private static String columns(JsonNode crd, int priority) {
+    return crd.at("/spec/versions/0/additionalPrinterColumns")
+        .valueStream()
+        .filter(column -> column.path("priority").asInt() == priority)
+        .map(column -> code(column.required("name")))
+        .collect(joining(", "));
+  }
+
+  /**
+   * The first sentence of a message names the limit, and the others say how to correct it. The
+   * rules of selectors stand once, at the top of the page.
+   */
+  private static String rules(JsonNode crd) {
+    return schema(crd).findValues("x-kubernetes-validations").stream()
+        .flatMap(JsonNode::valueStream)
+        .map(rule -> rule.required("message").asText().replaceFirst("\\. [A-Z].*", "."))
+        .filter(message -> !message.contains("matchExpressions"))
+        .distinct()
+        .map(message -> "- " + prose(message) + "\n")
+        .collect(joining());
   }
 
   private static String row(Field field) {
@@ -89,53 +120,29 @@ final class ApiReference {
     boolean showsDefault = schema.has("default") && !schema.has("properties");
     List<String> cells =
         List.of(
-            "`" + field.path() + "`",
-            type(schema),
+            "`" + field.path().substring("spec.".length()) + "`",
+            field.path().endsWith(SELECTOR) ? "selector" : values(schema),
             showsDefault ? code(schema.get("default")) : field.required() ? "required" : "",
-            limits(schema),
             prose(field.description()));
     return cells.stream()
         .map(cell -> cell.replace("|", "\\|"))
         .collect(joining(" | ", "| ", " |\n"));
   }
 
-  private static String type(JsonNode schema) {
-    if (schema.has("items")) {
-      return "list of " + type(schema.get("items"));
-    }
-    if (schema.has("additionalProperties")) {
-      return "map of " + type(schema.get("additionalProperties"));
-    }
-    return schema.path("type").asText();
+  private static String values(JsonNode schema) {
+    String type = schema.path("type").asText();
+    return switch (type) {
+      case "integer" -> range(schema, "minimum", "maximum");
+      case "array" ->
+          "%s %ss".formatted(range(schema, "minItems", "maxItems"), values(schema.get("items")));
+      default -> schema.has("enum") ? codes(schema.get("enum")) : type;
+    };
   }
 
-  private static String limits(JsonNode schema) {
-    List<String> limits =
-        List.of(
-            codes(schema.path("enum")),
-            range(schema, "minimum", "maximum", ""),
-            range(schema, "minLength", "maxLength", " characters"),
-            range(schema, "minItems", "maxItems", " items"),
-            range(schema, "minProperties", "maxProperties", " entries"),
-            schema.has("pattern") ? "matches " + code(schema.get("pattern")) : "",
-            limitsOfEach(schema.path("items")),
-            limitsOfEach(schema.path("additionalProperties")));
-    return limits.stream().filter(limit -> !limit.isEmpty()).collect(joining("; "));
-  }
-
-  private static String limitsOfEach(JsonNode schema) {
-    String limits = schema.isObject() ? limits(schema) : "";
-    return limits.isEmpty() ? "" : "each " + limits;
-  }
-
-  private static String range(JsonNode schema, String min, String max, String unit) {
-    if (schema.has(min) && schema.has(max)) {
-      return number(schema.get(min)) + " to " + number(schema.get(max)) + unit;
-    }
-    if (schema.has(max)) {
-      return "at most " + number(schema.get(max)) + unit;
-    }
-    return schema.has(min) ? "at least " + number(schema.get(min)) + unit : "";
+  /** {@link CrdGoldenTest} checks that each number and list has an upper bound. */
+  private static String range(JsonNode schema, String min, String max) {
+    return (schema.has(min) ? number(schema.get(min)) + " to " : "up to ")
+        + number(schema.required(max));
   }
 
   /** The generator writes bounds as floating-point numbers, such as 1.0E5. */

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/api.md} is a golden file. {@code -Dgolden.update=true} writes it again. */
+/** The fields in {@code docs/api.md} are golden. {@code -Dgolden.update=true} writes them again. */
 class ApiReferenceTest {
   private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
   private static final Path GENERATED = Path.of("target/classes/META-INF/fabric8");
@@ -22,7 +22,7 @@ class ApiReferenceTest {
   @Test
   void pageMatchesTheCrds() throws IOException {
     // When
-    String text = ApiReference.page(crds());
+    String text = ApiReference.page(Files.readString(PAGE), crds());
 
     // Then
     if (Boolean.getBoolean("golden.update")) {
@@ -33,6 +33,7 @@ class ApiReferenceTest {
         .hasContent(text);
   }
 
+  /** The description is all that a user can read about a field of the status. */
   @Test
   void everyFieldHasADescription() throws IOException {
     // When
@@ -54,7 +55,7 @@ class ApiReferenceTest {
     List<JsonNode> crds = new ArrayList<>();
     for (Class<?> kind : CrdGoldenTest.kinds().toList()) {
       Path file = GENERATED.resolve(CustomResource.getCRDName(kind) + "-v1.yml");
-      crds.add(YAML.readTree(file.toFile()));
+      crds.add(CrdGoldenTest.inDeclaredColumnOrder(YAML.readTree(file.toFile()), kind));
     }
     return crds;
   }

@@ -129,7 +129,7 @@ class CrdGoldenTest {
   }
 
   /** Restores the declared order of the columns, because the generator sorts them by JSON path. */
-  private static JsonNode inDeclaredColumnOrder(JsonNode crd, Class<?> kind) {
+  static JsonNode inDeclaredColumnOrder(JsonNode crd, Class<?> kind) {
     Map<String, JsonNode> byName = new TreeMap<>();
     ObjectNode version = (ObjectNode) crd.at("/spec/versions/0");
     version.get("additionalPrinterColumns").forEach(c -> byName.put(c.get("name").asText(), c));

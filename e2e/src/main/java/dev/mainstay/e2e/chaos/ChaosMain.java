@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** Runs {@code make chaos}; see {@code docs/dev/chaos.md}. */
+/** Runs {@code make chaos}; see {@code docs/dev/testing.md}. */
 public final class ChaosMain {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm:ss ").withZone(ZoneOffset.UTC);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The one command of {@code docs/restore.md} through a real sshd, and nodes without an API. */
+/** The one command of {@code docs/recovery.md} through a real sshd, and nodes without an API. */
 @RequiresDocker
 @Tag("whole")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

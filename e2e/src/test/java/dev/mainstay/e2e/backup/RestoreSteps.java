@@ -16,7 +16,7 @@ import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.Waiting;
 import java.time.Duration;
 
-/** All data of etcd are lost, and {@code docs/restore.md} brings the cluster back. */
+/** All data of etcd are lost, and {@code docs/recovery.md} brings the cluster back. */
 public final class RestoreSteps {
   private RestoreSteps() {}
 

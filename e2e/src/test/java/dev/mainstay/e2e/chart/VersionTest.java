@@ -16,9 +16,7 @@ class VersionTest {
     "pom.xml, '^  <version>'",
     "helm/mainstay/Chart.yaml, 'ersion: \"?'",
     "README.md, TAG=|tag=",
-    "docs/production.md, TAG=|tag=|mainstay-",
-    "docs/manifests.md, mainstay:|tag=",
-    "docs/upgrade.md, TAG=|tag="
+    "docs/install.md, TAG=|tag=|mainstay:"
   })
   void fileNamesTheNewestVersion(String file, String prefix) {
     assertThat(versions(file, prefix)).containsOnly(versions("CHANGELOG.md", "^## ").getFirst());

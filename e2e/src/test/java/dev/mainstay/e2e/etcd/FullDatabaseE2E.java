@@ -160,7 +160,7 @@ class FullDatabaseE2E {
         s -> Instant.parse(s.at("/disruption/validUntil").asText()).isBefore(Instant.now()));
   }
 
-  /** What docs/etcd-repairs.md says about the time of the alarm. */
+  /** What docs/etcd.md#automatic-repairs says about the time of the alarm. */
   private void assertReadsAndDeletesWork() {
     assertThat(database.takesWrite("during")).isFalse();
     String kubectl = "kubectl --server https://" + mainstay.virtualIp() + ":" + Mainstay.PORT;

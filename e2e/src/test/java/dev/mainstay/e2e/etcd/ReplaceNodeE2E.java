@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Follows {@code docs/replace-node.md} in the mode Repair, with the old name and address. */
+/**
+ * Follows {@code docs/maintenance.md#replace-a-dead-node} in the mode Repair, with the old name and
+ * address.
+ */
 @RequiresDocker
 @Tag("whole")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -17,8 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testcontainers.containers.GenericContainer;
 
 /**
- * Step 1 of {@code docs/existing-cluster.md} with the real kubeadm, on a machine whose default
- * route is on another network than its API server. A file stands for the ConfigMap.
+ * Step 1 of {@code docs/migrate.md#from-one-api-server-or-a-dns-name} with the real kubeadm, on a
+ * machine whose default route is on another network than its API server. A file stands for the
+ * ConfigMap.
  */
 @RequiresDocker
 @Tag("whole")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/manifests.md against an API server without nodes. */
+/** Runs the commands of docs/install.md#plain-manifests against an API server without nodes. */
 @RequiresDocker
 @Tag("whole")
 class ManifestE2E {

@@ -103,7 +103,7 @@ class MigrationE2E {
     main.underProbe(
         "step 3, and its undoing",
         2,
-        () -> main.run(tried, "Forward the port", "Hold the address", "Undo the bridge"));
+        () -> main.run(tried, "Forward the port", "Hold the address", "Undo the temporary holder"));
     LabNode bridge = main.awaitHolder(nodes);
 
     // When, Then

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Follows {@code docs/production.md} on the lab's newest Kubernetes, in a folder that has only the
+ * Follows {@code docs/install.md} on the lab's newest Kubernetes, in a folder that has only the
  * files of {@code make release}. The worker is the administrator's machine, and reaches the API
  * through the virtual IP. Each test builds on the ones before it.
  */
@@ -104,7 +104,7 @@ class ProductionE2E {
   @Order(1)
   void oneHelmRunAndOneApplySetEverythingUp() {
     // Given
-    run("grep -E '^    (sha256sum|mkdir|tar) ' INSTALL.md | sh -ex; ls docs/production.md");
+    run("grep -E '^    (sha256sum|mkdir|tar) ' INSTALL.md | sh -ex; ls docs/install.md");
     String load = "grep '^    gunzip ' INSTALL.md | sed 's/ARCH/*/' | sh -ex";
     Parallel.each(cluster.controlPlaneNodes(), node -> run(load, node));
 

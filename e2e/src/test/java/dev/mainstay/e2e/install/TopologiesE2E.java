@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows {@code docs/topologies.md} on three new machines. */
+/** Follows {@code docs/new-cluster.md} on three new machines. */
 @RequiresDocker
 @Tag("whole")
 class TopologiesE2E {

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the cloud-init files of docs/automation.md on new machines, which get their pod network
- * last. Each test builds on the ones before it.
+ * Runs the cloud-init files of docs/new-cluster.md#with-cloud-init on new machines, which get their
+ * pod network last. Each test builds on the ones before it.
  */
 @RequiresDocker
 @Tag("whole")

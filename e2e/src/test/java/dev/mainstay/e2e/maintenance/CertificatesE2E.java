@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Follows {@code docs/certificates.md}, before and after the certificates have expired. */
+/**
+ * Follows {@code docs/maintenance.md#certificates}, before and after the certificates have expired.
+ */
 @RequiresDocker
 @Tag("whole")
 class CertificatesE2E {

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Follows {@code docs/upgrade-kubernetes.md} with the real kubeadm, under load and with backups.
+ * Follows {@code docs/maintenance.md#upgrade-kubernetes} with the real kubeadm, under load and with
+ * backups.
  */
 @RequiresDocker
 @Tag("whole")

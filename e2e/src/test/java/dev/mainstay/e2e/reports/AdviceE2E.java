@@ -109,7 +109,7 @@ class AdviceE2E {
     cluster.write(node, MANIFEST, kubeVipManifest());
     awaitKernelHolders(List.of("cp-1"));
     apply("eth0", "port: 6443");
-    awaitStalled("AddressInUse", "docs/from-keepalived.md");
+    awaitStalled("AddressInUse", "docs/migrate.md#from-keepalived-and-haproxy");
 
     // When
     String stop =

@@ -250,7 +250,9 @@ class SecondEndpointE2E {
     awaitCondition(
         "CertificateCoversEndpoint",
         "AddressNotInCertificate",
-        m -> m.contains(address) && m.contains("step 1 of docs/existing-cluster.md"));
+        m ->
+            m.contains(address)
+                && m.contains("docs/migrate.md#add-the-address-to-the-certificate"));
   }
 
   private static String yaml(String fields) {

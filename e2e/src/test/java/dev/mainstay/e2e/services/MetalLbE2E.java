@@ -25,7 +25,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/from-metallb.md with the real MetalLB, and prints what its clients noticed. */
+/**
+ * Follows docs/services.md#migrate-from-metallb with the real MetalLB, and prints what its clients
+ * noticed.
+ */
 @RequiresDocker
 @Tag("whole")
 class MetalLbE2E {

@@ -134,7 +134,7 @@ public final class BackupBenchMain {
         Stream.generate(() -> restore(first, second)).limit(RUNS).toList();
     // The restored resource answers its request again, and that backup must not be measured.
     var _ = guide.takeNow();
-    return new BackupSection.Row(cost.backups(), memory, cost.failedWrites(), elections, restores);
+    return new BackupSection.Row(cost.backups(), memory, elections, restores);
   }
 
   /** The backups that follow each restore would replace it. */

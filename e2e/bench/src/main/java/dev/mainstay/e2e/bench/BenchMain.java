@@ -11,11 +11,8 @@ import dev.mainstay.e2e.bench.result.BenchFiles;
 import dev.mainstay.e2e.bench.result.BenchmarksPage;
 import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
-import dev.mainstay.e2e.bench.result.IdleSection;
-import dev.mainstay.e2e.bench.result.IdleTable;
 import dev.mainstay.e2e.bench.result.Machine;
 import dev.mainstay.e2e.bench.result.OperatorFigures;
-import dev.mainstay.e2e.bench.result.PartialFailuresSection;
 import dev.mainstay.e2e.bench.result.RowKey;
 import dev.mainstay.e2e.bench.result.Table;
 import dev.mainstay.e2e.bench.result.Testbed;
@@ -26,7 +23,6 @@ import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -40,7 +36,6 @@ public final class BenchMain {
 
   private final BenchOptions options;
   private final BenchFiles files;
-  private final BenchFiles idleFiles;
   private final BenchmarksPage page;
   private final Machine machine = Machine.now();
   private final Map<MeasuredSystem, Current> current = new EnumMap<>(MeasuredSystem.class);
@@ -52,7 +47,6 @@ public final class BenchMain {
   BenchMain(BenchOptions options, Path checkout) {
     this.options = options;
     this.files = new BenchFiles(checkout.resolve("e2e/target/bench"));
-    this.idleFiles = new BenchFiles(files.folder().resolve(options.preset().label()));
     this.page = new BenchmarksPage(checkout);
     this.clients =
         !Set.of(Preset.QUICK, Preset.FAILOVER, Preset.PARTIAL_FAILURES).contains(options.preset());
@@ -94,7 +88,7 @@ public final class BenchMain {
   /** Copies the preset's results to the committed ones, unless a row lacks runs. */
   private void publish() {
     Preset preset = options.preset();
-    List<Table> tables = tables(table);
+    List<Table> tables = preset.tables(table);
     files.writeTables(tables);
     if (preset != Preset.QUICK
         && preset.runs().entrySet().stream()
@@ -106,7 +100,7 @@ public final class BenchMain {
                         .isPresent())) {
       var results = new BenchFiles(page.checkout().resolve(BenchmarksPage.RESULTS));
       results.write(file, table);
-      results.writeTables(tables);
+      results.writeTables(tables.stream().filter(page::shows).toList());
     } else {
       System.out.printf(
           "%s has no complete comparison, so nothing is copied from it.%n", files.folder());
@@ -137,22 +131,16 @@ public final class BenchMain {
         }
       }
     }
-    files.writeTables(tables(table));
+    files.writeTables(options.preset().tables(table));
     FaultTable wanted = table.only(options.runs().keySet());
     System.out.printf(
-        "%n%s%nMethod: docs/dev/benchmark-methods.md. Machine: %s; load average %s. Files: %s%n",
-        file.equals(BenchFiles.FAILOVER) ? wanted.text() : Table.forConsole(tables(wanted)),
+        "%n%s%nMethod: docs/benchmarks.md. Machine: %s; load average %s. Files: %s%n",
+        file.equals(BenchFiles.FAILOVER)
+            ? wanted.text()
+            : Table.forConsole(options.preset().tables(wanted)),
         machine.text(),
         Machine.load(),
         files.folder());
-  }
-
-  private List<Table> tables(FaultTable runs) {
-    List<Table> tables = new ArrayList<>(options.preset().tables(runs));
-    if (options.preset() == Preset.PARTIAL_FAILURES) {
-      tables.add(PartialFailuresSection.idle(idleFiles.idle()));
-    }
-    return tables;
   }
 
   private Current current(MeasuredSystem system) {
@@ -222,21 +210,8 @@ public final class BenchMain {
     }
   }
 
-  /** The idle run goes with the first power loss. The nodes have had no fault until then. */
   private void measurePartial(
       MeasuredSystem system, Installation installation, Agenda agenda, KubeadmCluster cluster) {
-    for (Todo todo : agenda.of(system)) {
-      if (todo.key().equals(PartialFailuresSection.POWER_LOSS)) {
-        if (todo.have() == 0) {
-          var measurement =
-              new IdleMeasurement(cluster, Duration.ofSeconds(150), Duration.ofSeconds(60));
-          var idle = new IdleTable(measurement.take(IdleSection.BOTH_RESOURCES, 1, installation));
-          idleFiles.write(idle);
-          System.out.println(files.report(List.of(PartialFailuresSection.idle(idle))));
-        }
-        measure(todo, installation, agenda);
-      }
-    }
     for (Turn turn : agenda.roundRobin(system)) {
       Scenario scenario = turn.row().key().scenario();
       if (scenario.partial().isPresent() && !timeIsUp()) {

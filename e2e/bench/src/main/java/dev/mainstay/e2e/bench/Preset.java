@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The default number of runs for each row. */
 public enum Preset {
@@ -32,9 +31,12 @@ public enum Preset {
   CLIENTS,
   /** For {@code make bench-maintenance}: planned work with the same three systems. */
   MAINTENANCE,
-  /** Real clients with the algorithm PreferLocal, the default one, and kube-vip. */
+  /** Real clients with the algorithm PreferLocal. */
   PREFER_LOCAL,
-  /** For {@code make bench-partial-failures}: one node half works, with Mainstay and kube-vip. */
+  /**
+   * For {@code make bench-partial-failures}: one node has a partial failure, with Mainstay and
+   * kube-vip.
+   */
   PARTIAL_FAILURES;
 
   /** Returns the name of the file with the runs. */
@@ -50,12 +52,10 @@ public enum Preset {
 
   List<Table> tables(FaultTable runs) {
     return switch (this) {
-      case QUICK, FAILOVER -> FailoverSection.tables(runs);
+      case QUICK, FAILOVER -> List.of(FailoverSection.table(runs));
       case CLIENTS ->
-          Stream.concat(
-                  ClientsSection.tables(runs.withIpv6(false)).stream(),
-                  Stream.of(Ipv6Section.table(runs.withIpv6(true))))
-              .toList();
+          List.of(
+              ClientsSection.table(runs.withIpv6(false)), Ipv6Section.table(runs.withIpv6(true)));
       case MAINTENANCE -> List.of(MaintenanceSection.table(runs), NodeChangesSection.table(runs));
       case PREFER_LOCAL -> List.of(PreferLocalSection.table(runs));
       case PARTIAL_FAILURES ->
@@ -88,7 +88,7 @@ public enum Preset {
       case FAILOVER -> failover(key);
       case CLIENTS -> clients(key);
       case MAINTENANCE -> maintenance(key);
-      case PREFER_LOCAL -> PreferLocalSection.ROWS.contains(key) ? PreferLocalSection.RUNS : 0;
+      case PREFER_LOCAL -> PreferLocalSection.ROW.equals(key) ? PreferLocalSection.RUNS : 0;
       case PARTIAL_FAILURES -> partialFailures(key);
     };
   }
@@ -128,10 +128,10 @@ public enum Preset {
   }
 
   private static int partialFailures(RowKey key) {
-    if (key.scenario().nodeHalfWorks()) {
-      return key.system().competitor() ? 1 : 3;
+    if (!key.scenario().nodeHalfWorks()) {
+      return 0;
     }
-    return key.equals(PartialFailuresSection.POWER_LOSS) ? 3 : 0;
+    return key.system().competitor() ? 1 : 3;
   }
 
   private static int quick(Scenario scenario) {

@@ -3,9 +3,12 @@ package dev.mainstay.e2e.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.e2e.bench.result.BenchFiles;
+import dev.mainstay.e2e.bench.result.ClientKind;
 import dev.mainstay.e2e.bench.result.ClientTimes;
+import dev.mainstay.e2e.bench.result.FaultRun;
 import dev.mainstay.e2e.bench.result.FaultTable;
 import dev.mainstay.e2e.bench.result.Samples;
+import dev.mainstay.e2e.clients.Gap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,15 +23,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "the benchmarks read /proc")
 class BenchMainTest {
+  private static final FaultRun RUN =
+      Samples.run(14, 280, 5, null, 50)
+          .with(
+              new ClientTimes(false, Map.of(ClientKind.HOST_WATCH, new Gap(600, true)), Map.of()));
+
   @Test
   void renderReplacesTheTablesAndKeepsTheProse(@TempDir Path checkout) throws IOException {
     // Given
-    var run = Samples.run(14, 280, 5, null, 50).with(new ClientTimes(false, Map.of(), Map.of()));
-    var runs = new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, run);
+    var runs = new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, RUN);
     new BenchFiles(checkout.resolve("e2e/bench/results")).writeTables(Preset.CLIENTS.tables(runs));
     Path page = Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md");
-    Files.createFile(
-        Files.createDirectory(checkout.resolve("docs/dev")).resolve("benchmark-methods.md"));
     Files.writeString(page, "Before.\n<!-- table clients -->\nstale\n<!-- end clients -->\nAfter.");
 
     // When
@@ -37,9 +42,9 @@ class BenchMainTest {
     // Then
     assertThat(page)
         .content()
-        .containsSubsequence("Before.", "| new connections | 0.28 (1) |", "After.")
+        .containsSubsequence("Before.", "| watch from the host | 0.6 (1) |", "After.")
         .doesNotContain("stale");
-    assertThat(page.resolveSibling("failover.svg")).content().contains("0.28 s");
+    assertThat(page.resolveSibling("failover.svg")).content().contains("0.6 s");
   }
 
   @ParameterizedTest(name = "{0} runs too few: {1}")
@@ -47,11 +52,10 @@ class BenchMainTest {
   void renderPublishesOnlyACompletePreset(int missing, boolean published, @TempDir Path checkout)
       throws IOException {
     // Given
-    var run = Samples.run(14, 280, 5, null, 50).with(new ClientTimes(false, Map.of(), Map.of()));
     FaultTable runs = new FaultTable(List.of());
     for (var wanted : Preset.CLIENTS.runs().entrySet()) {
       for (int i = missing; i < wanted.getValue(); i++) {
-        runs = runs.with(wanted.getKey(), "", Samples.HERE, run);
+        runs = runs.with(wanted.getKey(), "", Samples.HERE, RUN);
       }
     }
     new BenchFiles(checkout.resolve("e2e/target/bench")).write(BenchFiles.CLIENTS, runs);
@@ -59,10 +63,9 @@ class BenchMainTest {
     new BenchFiles(results)
         .writeTables(
             Preset.CLIENTS.tables(
-                new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, run)));
-    Files.createFile(Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md"));
-    Files.createFile(
-        Files.createDirectory(checkout.resolve("docs/dev")).resolve("benchmark-methods.md"));
+                new FaultTable(List.of()).with(Samples.BALANCED_KILL, "", Samples.HERE, RUN)));
+    Path page = Files.createDirectory(checkout.resolve("docs")).resolve("benchmarks.md");
+    Files.writeString(page, "<!-- table clients -->\n<!-- end clients -->");
 
     // When
     new BenchMain(
@@ -70,6 +73,7 @@ class BenchMainTest {
         .run();
 
     // Then
-    assertThat(Files.exists(results.resolve("ipv6.tsv"))).isEqualTo(published);
+    assertThat(Files.readString(page).contains("planned switchover")).isEqualTo(published);
+    assertThat(results.resolve("ipv6.tsv")).as("has no place on the page").doesNotExist();
   }
 }

@@ -67,11 +67,11 @@ class BenchOptionsTest {
   }
 
   @Test
-  void partialFailuresPresetHasEachFaultAndThePowerLoss() {
+  void partialFailuresPresetHasEachFault() {
     // When, Then
     assertThat(shown(parse("--preset partial-failures", "mainstay-balanced,firewall", null)))
         .isEqualTo(
-            "node-kill=3 deaf-holder=3 deaf-standby=3 firewall=3 lost-peers=3 small-mtu=3"
+            "deaf-holder=3 deaf-standby=3 firewall=3 lost-peers=3 small-mtu=3"
                 + " heavy-loss=3 slow-leader=3 kube-vip-default/firewall=1");
   }
 
@@ -90,12 +90,10 @@ class BenchOptionsTest {
 
   /** {@code make bench-clients} puts its own preset first. */
   @Test
-  void preferLocalPresetHasFourRows() {
+  void preferLocalPresetHasOneRow() {
     // When, Then
     assertThat(shown(parse("--preset clients --preset prefer-local", null, null)))
-        .isEqualTo(
-            "node-kill=5 mainstay-prefer-local/node-kill=5 mainstay-prefer-local/other-node-kill=5"
-                + " kube-vip-default/other-node-kill=5");
+        .isEqualTo("mainstay-prefer-local/other-node-kill=5");
   }
 
   @Test

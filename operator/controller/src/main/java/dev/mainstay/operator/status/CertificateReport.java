@@ -75,7 +75,7 @@ public record CertificateReport(CertificateDates read, Layout layout, Instant no
     return due.stream().limit(NAMED).map(this::expiry).collect(Collectors.joining())
         + (due.size() > NAMED ? "The status page lists more. " : "")
         + due.stream().map(this::remedy).distinct().collect(Collectors.joining())
-        + "See docs/certificates.md. ";
+        + "See docs/maintenance.md#certificates. ";
   }
 
   /** For the top of a page; empty while nothing has to be renewed. */

@@ -74,7 +74,7 @@ public record ComponentHealth(Map<String, Map<ControlPlaneComponent, ComponentSt
               + " Where one is down, find its container with crictl ps -a, and read crictl logs ID.");
     }
     return any(ConditionStatus.UNKNOWN)
-        ? ConditionResult.unknown(counts + " See docs/conditions.md.")
+        ? ConditionResult.unknown(counts + " See docs/reasons.md#componentshealthy.")
         : new ConditionResult(ConditionStatus.TRUE, EndpointReason.ALL_ANSWER, counts);
   }
 

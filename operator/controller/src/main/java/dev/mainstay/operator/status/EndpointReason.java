@@ -1,7 +1,7 @@
 package dev.mainstay.operator.status;
 
 /**
- * Reasons in the conditions and Events of a ControlPlaneEndpoint. docs/conditions.md explains them.
+ * Reasons in the conditions and Events of a ControlPlaneEndpoint. docs/reasons.md explains them.
  */
 public enum EndpointReason implements Reason {
   // Everything is as it should be.

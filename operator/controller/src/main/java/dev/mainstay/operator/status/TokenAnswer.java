@@ -71,7 +71,7 @@ public record TokenAnswer(boolean accepted, Set<String> keys) {
         EndpointReason.KEYS_DIFFER,
         ("%s, so requests of pods can fail. The likely cause is the service account key of %s."
                 + " Compare the key files (with kubeadm, /etc/kubernetes/pki/sa.*),"
-                + " --service-account-issuer and the clocks of the nodes: docs/certificates.md.")
+                + " --service-account-issuer and the clocks of the nodes: docs/maintenance.md#service-account-keys.")
             .formatted(finding, suspects));
   }
 }

@@ -214,7 +214,7 @@ record EtcdFindings(EtcdReport report, String name, Layout layout, Instant now) 
   private List<RecoveryStep> space() {
     SpacePlan plan = report.spacePlan();
     if (plan == null) {
-      return List.of(text("Follow docs/full-database.md."));
+      return List.of(text("Follow docs/etcd.md#a-full-database."));
     }
     return plan.steps().stream()
         .map(s -> new RecoveryStep(s.text(), Objects.requireNonNullElse(s.command(), "")))

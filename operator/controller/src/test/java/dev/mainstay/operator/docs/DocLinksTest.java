@@ -81,6 +81,23 @@ class DocLinksTest {
     assertThat(Links.inPage(Links.read(README))).contains("docs/README.md");
   }
 
+  @Test
+  void manualHasAtMostSixtyThousandWords() throws IOException {
+    // Given
+    List<Path> pages = new ArrayList<>(files(ROOT.resolve("docs")));
+    pages.addAll(List.of(README, ROOT.resolve("CHANGELOG.md"), ROOT.resolve("CONTRIBUTING.md")));
+
+    // When
+    int words =
+        pages.stream()
+            .filter(DocLinksTest::isPage)
+            .mapToInt(page -> Links.read(page).strip().split("\\s+", -1).length)
+            .sum();
+
+    // Then
+    assertThat(words).as("words of the manual; say each thing once").isBetween(1, 60_000);
+  }
+
   private static boolean isPage(Path file) {
     return file.toString().endsWith(".md");
   }

@@ -77,8 +77,9 @@ class AlertMetricsTest {
     List<String> lines = new ArrayList<>(rules());
     try (var pages = Files.walk(Path.of("../../docs"))) {
       for (Path doc : pages.filter(file -> file.toString().endsWith(".md")).toList()) {
-        // These two pages also have names of the node agent. The next test checks metrics.md.
-        if (!doc.endsWith("metrics.md") && !doc.endsWith("agent.md")) {
+        // These two pages also have names of the node agent and of nftables tables.
+        // The next test checks metrics.md.
+        if (!doc.endsWith("metrics.md") && !doc.endsWith("formats.md")) {
           lines.addAll(Files.readAllLines(doc));
         }
       }

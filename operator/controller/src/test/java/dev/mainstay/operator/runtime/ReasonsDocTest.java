@@ -2,7 +2,12 @@ package dev.mainstay.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.api.v1alpha1.EtcdTopologyStatus.State;
+import dev.mainstay.api.v1alpha1.MemberStatus.Health;
+import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
+import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
 import dev.mainstay.operator.etcd.drain.DrainReason;
+import dev.mainstay.operator.etcd.report.Conditions;
 import dev.mainstay.operator.status.EndpointReason;
 import dev.mainstay.operator.status.EtcdReason;
 import dev.mainstay.operator.status.PoolReason;
@@ -12,48 +17,108 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** The tables of docs/reasons.md have each reason once, and no other. */
+/** docs/reasons.md has each reason of a resource once, and no other. */
 class ReasonsDocTest {
+  private static final Path REASONS = Path.of("../../docs/reasons.md");
+  private static final String ALL_KINDS = "All resources";
+
+  /** The first cell of a table's row, or the sentence that lists the good reasons. */
+  private static final Pattern ENTRY =
+      Pattern.compile("(?m)^\\| `[^|]+|^No action is needed for [^.]+");
+
+  private static final Pattern NAME = Pattern.compile("`([^`]+)`");
+
   @Test
   void endpoint() throws IOException {
-    assertListed("ControlPlaneEndpoint", List.of("UnknownAnnotation"), EndpointReason.values());
+    assertListed("ControlPlaneEndpoint", texts(EndpointReason.values()));
   }
 
   @Test
   void etcd() throws IOException {
-    assertListed(
-        "EtcdTopology",
-        List.of("NoOperatorLeads", "SpecUnreadable"),
-        EtcdReason.values(),
-        DrainReason.values());
+    assertListed("EtcdTopology", texts(EtcdReason.values(), DrainReason.values()));
   }
 
   @Test
   void pool() throws IOException {
-    assertListed("AddressPool", List.of("NoOperatorLeads"), PoolReason.values());
+    assertListed("AddressPool", texts(PoolReason.values()));
   }
 
-  /** {@code shared}: reasons that code for all kinds gives. */
-  private static void assertListed(String kind, List<String> shared, Reason[]... enums)
-      throws IOException {
-    List<String> rows =
-        Files.readAllLines(Path.of("../../docs/reasons.md")).stream()
-            .dropWhile(line -> !line.startsWith("## " + kind))
+  @Test
+  void reasonsOfAllKindsExist() throws IOException {
+    // Given
+    List<String> known =
+        Stream.concat(texts(EndpointReason.values()), Stream.of("UnknownAnnotation")).toList();
+
+    // When
+    List<String> listed = listed(ALL_KINDS);
+
+    // Then
+    assertThat(listed)
+        .doesNotHaveDuplicates()
+        .isSubsetOf(known)
+        .contains("NoOperatorLeads", "SpecUnreadable", "UnknownAnnotation");
+  }
+
+  @Test
+  void everyRowHasMeaningAndRemedy() throws IOException {
+    assertThat(Files.readAllLines(REASONS))
+        .filteredOn(line -> line.startsWith("| `"))
+        .isNotEmpty()
+        .allMatch(row -> row.matches("(\\| [^|\\s][^|]* ){3}\\|"), "has three filled cells");
+  }
+
+  @Test
+  void etcdPageExplainsTheOtherValuesOfTheStatus() throws IOException {
+    // Given
+    String page = Files.readString(REASONS.resolveSibling("etcd.md"));
+
+    // When
+    List<String> missing =
+        Stream.<Enum<?>[]>of(State.values(), Health.values(), ActionType.values(), Gate.values())
+            .flatMap(Arrays::stream)
+            .map(Enum::name)
+            .filter(word -> !page.contains("| `" + word + "`"))
+            .toList();
+
+    // Then
+    assertThat(missing).as("values that no table of docs/etcd.md has").isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void reasonOfEventIsNameOfState(State state) {
+    assertThat(Conditions.reason(state).text()).isEqualTo(state.name());
+  }
+
+  private static void assertListed(String kind, Stream<String> reasons) throws IOException {
+    List<String> shared = listed(ALL_KINDS);
+    assertThat(listed(kind))
+        .containsExactlyInAnyOrderElementsOf(
+            reasons.filter(reason -> !shared.contains(reason)).toList());
+  }
+
+  private static Stream<String> texts(Reason[]... enums) {
+    return Stream.of(enums).flatMap(Arrays::stream).map(Reason::text);
+  }
+
+  private static List<String> listed(String heading) throws IOException {
+    List<String> section =
+        Files.readAllLines(REASONS).stream()
+            .dropWhile(line -> !line.equals("## " + heading))
             .skip(1)
             .takeWhile(line -> !line.startsWith("## "))
-            .filter(line -> line.startsWith("| `"))
             .toList();
-    Stream<String> own = Stream.of(enums).flatMap(Arrays::stream).map(Reason::text);
-
-    assertThat(rows).allMatch(row -> row.contains("]("), "has a link");
-    assertThat(rows.stream().flatMap(ReasonsDocTest::reasons))
-        .containsExactlyInAnyOrderElementsOf(Stream.concat(own, shared.stream()).toList());
-  }
-
-  private static Stream<String> reasons(String row) {
-    return Stream.of(row.split("\\|", -1)[1].replace("`", "").strip().split(", ", -1));
+    return ENTRY
+        .matcher(String.join("\n", section))
+        .results()
+        .flatMap(entry -> NAME.matcher(entry.group()).results())
+        .map(name -> name.group(1))
+        .toList();
   }
 }

@@ -26,7 +26,7 @@ class CertificateReportTest {
           API_SERVER,            365,  3,    CertificateExpiring, run kubeadm certs renew all
           API_SERVER,            365,  -1,   CertificateExpired,  on cp-2 expired at 2025-12-31T00:00:00Z
           API_SERVER,            40,   11,   Valid,               certificate on cp-2
-          API_SERVER,            40,   10,   CertificateExpiring, docs/certificates.md
+          API_SERVER,            40,   10,   CertificateExpiring, docs/maintenance.md#certificates
           ETCD_CLIENT,           365,  90,   CertificateExpiring, etcd client certificate on cp-2
           ETCD_CLIENT_IN_SECRET, 365,  90,   CertificateExpiring, into the Secret
           CLUSTER_CA,            3650, 366,  Valid,               CA on cp-2

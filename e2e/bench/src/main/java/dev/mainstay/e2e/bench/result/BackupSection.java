@@ -10,12 +10,7 @@ public final class BackupSection {
   private BackupSection() {}
 
   /** The results for one size of the database. */
-  public record Row(
-      List<Backup> backups,
-      long memoryMiB,
-      String failedWrites,
-      long elections,
-      List<Restore> restores) {}
+  public record Row(List<Backup> backups, long memoryMiB, long elections, List<Restore> restores) {}
 
   /** The times from the first command of a restore. */
   public record Restore(long apiMillis, long votersMillis, long oneCommandMillis) {}
@@ -60,7 +55,7 @@ public final class BackupSection {
     Table table =
         Table.of(
             "backups",
-            "database | backups | save | restore | compare | memory | failed writes"
+            "database | backups | save | restore | compare | memory"
                 + " | changes of the leader | API back | three voters | with one command | restores");
     for (Row row : rows) {
       table =
@@ -71,7 +66,6 @@ public final class BackupSection {
               median(row.backups(), Backup::restoreMillis),
               median(row.backups(), Backup::proveMillis),
               row.memoryMiB() + " MiB",
-              row.failedWrites(),
               row.elections(),
               median(row.restores(), Restore::apiMillis),
               median(row.restores(), Restore::votersMillis),

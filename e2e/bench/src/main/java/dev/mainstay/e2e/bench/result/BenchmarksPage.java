@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Puts the committed results into the pages about benchmarks, and leaves their prose alone. */
+/** Puts the committed results into the page about benchmarks, and leaves its prose alone. */
 public record BenchmarksPage(Path checkout) {
-  static final List<String> PAGES = List.of("docs/benchmarks.md", "docs/dev/benchmark-methods.md");
+  static final String PAGE = "docs/benchmarks.md";
   static final String CHART = "docs/failover.svg";
   public static final String RESULTS = "e2e/bench/results";
 
@@ -19,19 +19,26 @@ public record BenchmarksPage(Path checkout) {
 
   public void write() {
     try {
-      for (String page : PAGES) {
-        Files.writeString(checkout.resolve(page), text(page));
-      }
+      Files.writeString(checkout.resolve(PAGE), text());
       Files.writeString(checkout.resolve(CHART), chart());
     } catch (IOException e) {
-      throw new LabException("cannot write " + String.join(", ", PAGES) + " and " + CHART, e);
+      throw new LabException("cannot write " + PAGE + " and " + CHART, e);
     }
   }
 
-  String text(String page) {
+  String text() {
     return PLACE
-        .matcher(read(page))
+        .matcher(read(PAGE))
         .replaceAll(place -> Matcher.quoteReplacement(filled(place.group(1))));
+  }
+
+  /** Whether the page has a place for this table. The others are only for contributors. */
+  public boolean shows(Table table) {
+    return places().contains(table.name());
+  }
+
+  List<String> places() {
+    return PLACE.matcher(read(PAGE)).results().map(place -> place.group(1)).toList();
   }
 
   String chart() {

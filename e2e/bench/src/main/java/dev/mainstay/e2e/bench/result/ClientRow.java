@@ -1,10 +1,5 @@
 package dev.mainstay.e2e.bench.result;
 
-import static dev.mainstay.e2e.bench.fault.Scenario.ETCD_STOP;
-import static dev.mainstay.e2e.bench.fault.Scenario.NODE_KILL;
-import static dev.mainstay.e2e.bench.fault.Scenario.OTHER_NODE_KILL;
-import static dev.mainstay.e2e.bench.fault.Scenario.SWITCHOVER;
-
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Gap;
@@ -15,28 +10,6 @@ import java.util.Optional;
 
 /** One row of the table of real clients: a fault and a kind of client. Pure. */
 record ClientRow(Scenario scenario, ClientKind kind) {
-  static final List<ClientRow> ALL =
-      List.of(
-          new ClientRow(NODE_KILL, ClientKind.HOST_WATCH),
-          new ClientRow(NODE_KILL, ClientKind.POD_WATCH),
-          new ClientRow(NODE_KILL, ClientKind.QUIET_WATCH),
-          new ClientRow(NODE_KILL, ClientKind.SERVICE_WATCH),
-          new ClientRow(NODE_KILL, ClientKind.KUBE_PROXY),
-          new ClientRow(NODE_KILL, ClientKind.KUBELET),
-          new ClientRow(NODE_KILL, ClientKind.NEW_CONNECTIONS),
-          new ClientRow(NODE_KILL, ClientKind.DIRECT_WRITER),
-          new ClientRow(SWITCHOVER, ClientKind.HOST_WATCH),
-          new ClientRow(SWITCHOVER, ClientKind.POD_WATCH),
-          new ClientRow(SWITCHOVER, ClientKind.QUIET_WATCH),
-          new ClientRow(OTHER_NODE_KILL, ClientKind.HOST_WATCH),
-          new ClientRow(OTHER_NODE_KILL, ClientKind.POD_WATCH),
-          new ClientRow(OTHER_NODE_KILL, ClientKind.QUIET_WATCH),
-          new ClientRow(OTHER_NODE_KILL, ClientKind.SERVICE_WATCH),
-          new ClientRow(OTHER_NODE_KILL, ClientKind.DIRECT_WRITER),
-          new ClientRow(ETCD_STOP, ClientKind.WRITER),
-          new ClientRow(ETCD_STOP, ClientKind.HOST_WATCH),
-          new ClientRow(ETCD_STOP, ClientKind.DIRECT_WRITER));
-
   /** The gaps of at least one run. */
   record Figures(int runs, Gap median, Gap slowest) {
     static Optional<Figures> of(List<Gap> gaps) {

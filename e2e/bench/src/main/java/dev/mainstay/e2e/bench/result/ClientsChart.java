@@ -5,7 +5,10 @@ import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import java.util.List;
 import java.util.Optional;
 
-/** Draws the medians after the holder has lost its power as a bar chart in SVG. Pure. */
+/**
+ * Draws the median pause of a watch after the holder has lost its power as a bar chart in SVG.
+ * Pure.
+ */
 final class ClientsChart {
   private static final int LEFT = 210;
   private static final int LONGEST = 420;
@@ -20,28 +23,22 @@ final class ClientsChart {
     }
   }
 
-  private record Group(String title, List<Bar> bars) {}
-
   /** Returns the chart; empty if this fault was not measured. All bars have the same scale. */
   static Optional<String> of(Table table) {
-    List<Group> groups =
-        List.of(
-            new Group("A watch gets events again after", bars(table, ClientKind.HOST_WATCH)),
-            new Group("New connections work again after", bars(table, ClientKind.NEW_CONNECTIONS)));
-    return groups.stream()
-        .flatMap(group -> group.bars().stream())
+    List<Bar> bars = bars(table);
+    return bars.stream()
         .map(bar -> Math.max(1, bar.millis()))
         .max(Long::compare)
-        .map(most -> draw(groups, most));
+        .map(most -> draw(bars, most));
   }
 
-  private static List<Bar> bars(Table table, ClientKind kind) {
+  private static List<Bar> bars(Table table) {
     // This fault comes first, and only its first row names it.
     List<String> fault = List.of(ClientsSection.fault(Scenario.NODE_KILL), "");
     return table.rows().stream()
         .skip(1)
         .takeWhile(row -> fault.contains(row.getFirst()))
-        .filter(row -> row.get(1).equals(kind.text()))
+        .filter(row -> row.get(1).equals(ClientKind.HOST_WATCH.text()))
         .flatMap(row -> MeasuredSystem.WITH_CLIENTS.stream().map(system -> bar(table, row, system)))
         .filter(bar -> !bar.median().isEmpty())
         .toList();
@@ -52,17 +49,12 @@ final class ClientsChart {
     return new Bar(system, cell.replaceFirst("(,| \\().*", ""));
   }
 
-  private static String draw(List<Group> groups, long mostMillis) {
+  private static String draw(List<Bar> bars, long mostMillis) {
     var body = new StringBuilder();
-    int y = 30;
-    for (Group group : groups) {
-      y += LINE + 12;
-      body.append(
-          "<text x=\"16\" y=\"%d\" font-weight=\"bold\">%s</text>\n".formatted(y, group.title()));
-      for (Bar bar : group.bars()) {
-        y += LINE;
-        body.append(draw(bar, y, Math.max(1, bar.millis() * LONGEST / mostMillis)));
-      }
+    int y = 42;
+    for (Bar bar : bars) {
+      y += LINE;
+      body.append(draw(bar, y, Math.max(1, bar.millis() * LONGEST / mostMillis)));
     }
     return """
     <svg xmlns="http://www.w3.org/2000/svg" width="720" height="%1$d" viewBox="0 0 720 %1$d" role="img" \
@@ -72,7 +64,8 @@ final class ClientsChart {
     <text x="16" y="30" font-size="16" font-weight="bold">%2$s</text>
     %3$s</svg>
     """
-        .formatted(y + 20, "The node with the virtual IP loses its power (median)", body);
+        .formatted(
+            y + 20, "Pause of a watch when the node with the virtual IP loses its power", body);
   }
 
   private static String draw(Bar bar, int y, long width) {

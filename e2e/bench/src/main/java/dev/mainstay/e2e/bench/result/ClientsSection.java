@@ -1,96 +1,75 @@
 package dev.mainstay.e2e.bench.result;
 
+import static dev.mainstay.e2e.bench.fault.Scenario.ETCD_STOP;
+import static dev.mainstay.e2e.bench.fault.Scenario.NODE_KILL;
+import static dev.mainstay.e2e.bench.fault.Scenario.OTHER_NODE_KILL;
+import static dev.mainstay.e2e.bench.fault.Scenario.SWITCHOVER;
 import static java.util.stream.Collectors.joining;
 
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.result.ClientRow.Figures;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
-import dev.mainstay.e2e.clients.Ending;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 
-/** Makes the tables of real clients. Pure. */
+/** Makes the table of real clients. Pure. */
 public final class ClientsSection {
   static final String NAME = "clients";
 
   /** Every third run also ends etcd's leader, so seven runs leave five in which it lives. */
   public static final int RUNS = 7;
 
+  /** The other clients take about as long as one of these. Each run prints all of them. */
+  private static final List<Group> GROUPS =
+      List.of(
+          new Group(
+              NODE_KILL,
+              false,
+              List.of(
+                  ClientKind.HOST_WATCH,
+                  ClientKind.SERVICE_WATCH,
+                  ClientKind.KUBE_PROXY,
+                  ClientKind.KUBELET)),
+          new Group(NODE_KILL, true, List.of(ClientKind.HOST_WATCH, ClientKind.KUBE_PROXY)),
+          new Group(
+              OTHER_NODE_KILL, false, List.of(ClientKind.HOST_WATCH, ClientKind.SERVICE_WATCH)),
+          new Group(SWITCHOVER, false, List.of(ClientKind.HOST_WATCH)),
+          new Group(ETCD_STOP, false, List.of(ClientKind.WRITER, ClientKind.HOST_WATCH)));
+
+  /** The rows of one fault. Only the first of them names it. */
+  private record Group(Scenario scenario, boolean leaderDied, List<ClientKind> kinds) {
+    String title() {
+      return fault(scenario) + (leaderDied ? ", with etcd's leader" : "");
+    }
+  }
+
   private ClientsSection() {}
 
-  public static List<Table> tables(FaultTable table) {
-    List<FaultRun> runs = table.rows().stream().flatMap(row -> row.samples().stream()).toList();
-    String lateness =
-        "In %d of %d runs the probe was late by more than %d ms."
-            .formatted(
-                runs.stream().filter(FaultRun::late).count(), runs.size(), FaultRun.LATE_MILLIS);
-    return List.of(
-        times(NAME, table, false)
-            .measuredWith("bench-clients", table.machines())
-            .withNotes(lateness),
-        times("clients-leader-dies", table, true),
-        systems(table));
-  }
-
-  private static Table times(String name, FaultTable table, boolean leaderDied) {
+  public static Table table(FaultTable table) {
     String systems =
         MeasuredSystem.WITH_CLIENTS.stream().map(ClientsSection::name).collect(joining(" | "));
-    Table times = Table.of(name, "fault | client | " + systems);
-    Set<Scenario> named = EnumSet.noneOf(Scenario.class);
-    for (ClientRow row : ClientRow.ALL) {
-      List<String> cells =
-          MeasuredSystem.WITH_CLIENTS.stream()
-              .map(s -> row.figures(table, s, leaderDied).map(Figures::text).orElse(""))
-              .toList();
-      boolean matters = leaderDied || row.kind() != ClientKind.DIRECT_WRITER;
-      if (matters && !cells.stream().allMatch(String::isEmpty)) {
-        String fault = named.add(row.scenario()) ? fault(row.scenario()) : "";
-        times =
-            times.withRow(
-                Stream.concat(Stream.of(fault, row.kind().text()), cells.stream()).toArray());
+    Table times = Table.of(NAME, "fault | client | " + systems);
+    for (Group group : GROUPS) {
+      String title = group.title();
+      for (ClientKind kind : group.kinds()) {
+        var row = new ClientRow(group.scenario(), kind);
+        List<String> cells =
+            MeasuredSystem.WITH_CLIENTS.stream()
+                .map(s -> row.figures(table, s, group.leaderDied()).map(Figures::text).orElse(""))
+                .toList();
+        if (!cells.stream().allMatch(String::isEmpty)) {
+          times =
+              times.withRow(Stream.concat(Stream.of(title, kind.text()), cells.stream()).toArray());
+          title = "";
+        }
       }
     }
-    return times;
-  }
-
-  private static Table systems(FaultTable table) {
-    Table systems =
-        Table.of(
-            "clients-systems",
-            "system | configuration | watches reset | ended by their own ping | closed | not ended");
-    for (MeasuredSystem system : MeasuredSystem.WITH_CLIENTS) {
-      List<FaultTableRow> rows =
-          table.rows().stream().filter(r -> r.key().orElseThrow().system() == system).toList();
-      if (!rows.isEmpty()) {
-        systems =
-            systems.withRow(
-                name(system),
-                rows.getFirst().configuration(),
-                watches(rows, Ending.RESET),
-                watches(rows, Ending.PING),
-                watches(rows, Ending.CLOSED),
-                watches(rows, Ending.NONE));
-      }
-    }
-    return systems;
-  }
-
-  static int watches(List<FaultTableRow> rows, Ending ending) {
-    return rows.stream()
-        .flatMap(row -> row.samples().stream())
-        .map(FaultRun::clients)
-        .filter(Objects::nonNull)
-        .mapToInt(times -> times.endings().getOrDefault(ending, 0))
-        .sum();
+    return times.measuredWith("bench-clients", table.machines());
   }
 
   static String name(MeasuredSystem system) {
     return switch (system) {
       case MAINSTAY_BALANCED -> "Mainstay";
-      case MAINSTAY_PREFER_LOCAL -> "Mainstay with `PreferLocal`";
       case KUBE_VIP_DEFAULT -> "kube-vip's manifest";
       case KUBEADM_DOCUMENT -> "kubeadm's documented files";
       default -> system.label();

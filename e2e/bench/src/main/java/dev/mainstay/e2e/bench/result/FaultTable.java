@@ -132,7 +132,7 @@ public record FaultTable(List<FaultTableRow> rows) {
   }
 
   /** Says in how many runs the probe was late, and which late runs were repeated. */
-  String lateness() {
+  private String lateness() {
     long late = rows.stream().mapToLong(FaultTableRow::late).sum();
     if (late == 0) {
       return "In no run that counts was the probe late by more than %d ms.\n"

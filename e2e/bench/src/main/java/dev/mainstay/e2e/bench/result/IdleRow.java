@@ -36,8 +36,8 @@ public record IdleRow(
   public static final String HOLDER = "holder";
   public static final String BACKUP = "backup";
   static final String API_SERVER = "kube-apiserver";
-  static final String ETCD = "etcd";
-  static final String KUBELET = "kubelet";
+  private static final String ETCD = "etcd";
+  private static final String KUBELET = "kubelet";
 
   /** Parts of the node with which the provider is compared. */
   private static final List<String> COMPARED = List.of(API_SERVER, ETCD, KUBELET);

@@ -2,9 +2,7 @@ package dev.mainstay.e2e.bench.result;
 
 import static dev.mainstay.e2e.bench.result.IdleRow.API_SERVER;
 import static dev.mainstay.e2e.bench.result.IdleRow.BACKUP;
-import static dev.mainstay.e2e.bench.result.IdleRow.ETCD;
 import static dev.mainstay.e2e.bench.result.IdleRow.HOLDER;
-import static dev.mainstay.e2e.bench.result.IdleRow.KUBELET;
 
 import dev.mainstay.e2e.bench.result.IdleRow.Taken;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
@@ -26,9 +24,7 @@ public final class IdleSection {
 
   public static List<Table> tables(IdleTable table) {
     return List.of(
-        providers(table).withNotes(taken(table)),
-        containers(table.only(BOTH_RESOURCES)),
-        secondEndpoint(table.only(ONE_ENDPOINT), table.only(TWO_ENDPOINTS)));
+        providers(table).withNotes(taken(table)), containers(table.only(BOTH_RESOURCES)));
   }
 
   /** Returns one line for the console. */
@@ -65,26 +61,18 @@ public final class IdleSection {
     Table providers =
         Table.of(
             "idle",
-            "provider | all its containers | kube-apiserver | etcd | kubelet"
-                + " | provider / kube-apiserver | all its containers, standby | memory"
-                + " | memory, standby | runs | busiest node");
+            "provider | CPU, holder | CPU, standby | CPU, busiest node | memory, holder | memory, standby | runs");
     for (String provider : all.providers()) {
       IdleTable table = all.only(provider);
-      double own = table.cpu(HOLDER, IdleRow::own);
-      double apiServer = table.cpu(HOLDER, named(API_SERVER));
       providers =
           providers.withRow(
               provider,
-              number(own),
-              number(apiServer),
-              number(table.cpu(HOLDER, named(ETCD))),
-              number(table.cpu(HOLDER, named(KUBELET))),
-              number(own / apiServer),
+              number(table.cpu(HOLDER, IdleRow::own)),
               number(table.cpu(BACKUP, IdleRow::own)),
+              number(table.highestCpu()),
               table.memoryMiB(HOLDER) + " MiB",
               table.memoryMiB(BACKUP) + " MiB",
-              table.runs(),
-              number(table.highestCpu()));
+              table.runs());
     }
     return providers;
   }
@@ -106,20 +94,11 @@ public final class IdleSection {
     return table;
   }
 
-  private static Table secondEndpoint(IdleTable one, IdleTable two) {
-    Table table = Table.of("idle-second-endpoint", "node with both virtual IPs | each other node");
-    return one.rows().isEmpty() || two.rows().isEmpty()
-        ? table
-        : table.withRow(
-            percent(two.cpu(HOLDER, IdleRow::own) - one.cpu(HOLDER, IdleRow::own)),
-            percent(two.cpu(BACKUP, IdleRow::own) - one.cpu(BACKUP, IdleRow::own)));
-  }
-
   private static Predicate<IdleRow> named(String container) {
     return row -> row.container().equals(container);
   }
 
-  static String percent(double value) {
+  private static String percent(double value) {
     return number(value) + " %";
   }
 

@@ -3,20 +3,14 @@ package dev.mainstay.e2e.bench.result;
 import dev.mainstay.e2e.bench.fault.Scenario;
 import dev.mainstay.e2e.bench.system.MeasuredSystem;
 import dev.mainstay.e2e.clients.Gap;
-import dev.mainstay.e2e.lab.PartialFault;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes the tables of nodes that half work. Pure. */
+/** Makes the tables of partial failures. Pure. */
 public final class PartialFailuresSection {
-  /** Shows that an ordinary failover has not become slower. */
-  public static final RowKey POWER_LOSS =
-      new RowKey(MeasuredSystem.MAINSTAY_BALANCED, Scenario.NODE_KILL);
-
   private static final String MISSING = "not measured";
 
   private PartialFailuresSection() {}
@@ -25,17 +19,16 @@ public final class PartialFailuresSection {
     Table table =
         Table.of(
             "partial-failures",
-            "fault | Mainstay, median | Mainstay, each run | kube-vip's manifest | Mainstay, sum of the gaps");
+            "fault | Mainstay | Mainstay, sum of the gaps | kube-vip's manifest");
     for (Scenario scenario : Scenario.values()) {
-      if (scenario.partial().isPresent() || scenario == POWER_LOSS.scenario()) {
-        List<Gap> own = gaps(runs, new RowKey(MeasuredSystem.MAINSTAY_BALANCED, scenario));
+      if (scenario.partial().isPresent()) {
+        var own = new RowKey(MeasuredSystem.MAINSTAY_BALANCED, scenario);
         table =
             table.withRow(
-                scenario.partial().map(PartialFault::text).orElse("the holder loses its power"),
-                own.isEmpty() ? MISSING : text(Percentile.among(own, 50)),
-                each(own),
-                each(gaps(runs, new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, scenario))),
-                each(sums(runs, new RowKey(MeasuredSystem.MAINSTAY_BALANCED, scenario))));
+                scenario.partial().orElseThrow().text(),
+                cell(gaps(runs, own)),
+                cell(sums(runs, own)),
+                cell(gaps(runs, new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, scenario))));
       }
     }
     return runs.rows().isEmpty()
@@ -65,17 +58,6 @@ public final class PartialFailuresSection {
         : table.measuredWith("bench-partial-failures", own.machines());
   }
 
-  public static Table idle(IdleTable idle) {
-    Table table =
-        Table.of("partial-failures-idle", "node with the virtual IP | standby | busiest node");
-    return idle.rows().isEmpty()
-        ? table.withRow(MISSING, MISSING, MISSING)
-        : table.withRow(
-            IdleSection.percent(idle.cpu(IdleRow.HOLDER, IdleRow::own)),
-            IdleSection.percent(idle.cpu(IdleRow.BACKUP, IdleRow::own)),
-            IdleSection.percent(idle.highestCpu()));
-  }
-
   private static List<Gap> gaps(FaultTable runs, RowKey key) {
     return runs.row(key).stream()
         .flatMap(row -> row.samples().stream())
@@ -83,7 +65,6 @@ public final class PartialFailuresSection {
         .toList();
   }
 
-  /** Empty for a power loss, which has one gap. */
   private static List<Gap> sums(FaultTable runs, RowKey key) {
     return runs.row(key).stream()
         .flatMap(row -> row.samples().stream())
@@ -91,18 +72,16 @@ public final class PartialFailuresSection {
         .toList();
   }
 
-  private static String each(List<Gap> gaps) {
-    return gaps.isEmpty()
-        ? MISSING
-        : gaps.stream().map(PartialFailuresSection::text).collect(Collectors.joining(", "));
+  private static String cell(List<Gap> gaps) {
+    if (gaps.isEmpty()) {
+      return MISSING;
+    }
+    String median = text(Percentile.among(gaps, 50));
+    return (gaps.size() == 1 ? median : median + ", " + text(Percentile.among(gaps, 100)))
+        + " (%d)".formatted(gaps.size());
   }
 
   private static String text(Gap gap) {
-    if (!gap.over()) {
-      return "no recovery";
-    }
-    return gap.millis() < 1000
-        ? gap.text()
-        : String.format(Locale.ROOT, "%.1f s", gap.millis() / 1000.0);
+    return gap.over() ? String.format(Locale.ROOT, "%.1f", gap.millis() / 1000.0) : "no recovery";
   }
 }

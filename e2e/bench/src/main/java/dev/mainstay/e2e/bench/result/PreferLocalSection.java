@@ -9,18 +9,15 @@ import dev.mainstay.e2e.clients.Ending;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 
 /** Makes the table of the algorithm PreferLocal. Pure. */
 public final class PreferLocalSection {
   public static final int RUNS = 5;
 
-  /** For each fault, PreferLocal stands beside the system that is otherwise fastest. */
-  public static final List<RowKey> ROWS =
-      List.of(
-          new RowKey(MeasuredSystem.MAINSTAY_PREFER_LOCAL, Scenario.OTHER_NODE_KILL),
-          new RowKey(MeasuredSystem.KUBE_VIP_DEFAULT, Scenario.OTHER_NODE_KILL),
-          new RowKey(MeasuredSystem.MAINSTAY_PREFER_LOCAL, Scenario.NODE_KILL),
-          new RowKey(MeasuredSystem.MAINSTAY_BALANCED, Scenario.NODE_KILL));
+  /** The fault in which the algorithm makes a difference. */
+  public static final RowKey ROW =
+      new RowKey(MeasuredSystem.MAINSTAY_PREFER_LOCAL, Scenario.OTHER_NODE_KILL);
 
   private static final List<ClientKind> KINDS =
       List.of(ClientKind.HOST_WATCH, ClientKind.QUIET_WATCH, ClientKind.NEW_CONNECTIONS);
@@ -29,25 +26,28 @@ public final class PreferLocalSection {
 
   public static Table table(FaultTable table) {
     String kinds = KINDS.stream().map(ClientKind::text).collect(joining(" | "));
-    Table times = Table.of("prefer-local", "fault | system | " + kinds + " | watches that ended");
-    for (RowKey key : ROWS) {
-      times = times.withRow(cells(key, table).toArray());
-    }
-    return times.measuredWith("bench-clients ARGS=\"--preset prefer-local\"", table.machines());
+    return Table.of("prefer-local", kinds + " | watches that ended")
+        .withRow(cells(table).toArray())
+        .measuredWith("bench-clients ARGS=\"--preset prefer-local\"", table.machines());
   }
 
-  private static List<String> cells(RowKey key, FaultTable table) {
+  private static List<String> cells(FaultTable table) {
     List<String> cells = new ArrayList<>();
-    cells.add(ClientsSection.fault(key.scenario()));
-    cells.add(ClientsSection.name(key.system()));
     for (ClientKind kind : KINDS) {
-      var figures = new ClientRow(key.scenario(), kind).figures(table, key.system(), false);
+      var figures = new ClientRow(ROW.scenario(), kind).figures(table, ROW.system(), false);
       cells.add(figures.map(Figures::text).orElse("not measured"));
     }
-    List<FaultTableRow> row = table.row(key).stream().toList();
-    int watches =
-        Arrays.stream(Ending.values()).mapToInt(end -> ClientsSection.watches(row, end)).sum();
-    cells.add("%d of %d".formatted(watches - ClientsSection.watches(row, Ending.NONE), watches));
+    int watches = Arrays.stream(Ending.values()).mapToInt(end -> watches(table, end)).sum();
+    cells.add("%d of %d".formatted(watches - watches(table, Ending.NONE), watches));
     return cells;
+  }
+
+  private static int watches(FaultTable table, Ending ending) {
+    return table.row(ROW).stream()
+        .flatMap(row -> row.samples().stream())
+        .map(FaultRun::clients)
+        .filter(Objects::nonNull)
+        .mapToInt(times -> times.endings().getOrDefault(ending, 0))
+        .sum();
   }
 }

@@ -38,9 +38,8 @@ public record ServiceResult(ServiceRow row, Machine machine, Figures figures) {
         return "%s (%s)"
             .formatted(text(spread.min()), millis.size() == 1 ? "1 run" : millis.size() + " runs");
       }
-      return "min %s, median %s, slowest %s (%d runs)"
-          .formatted(
-              text(spread.min()), text(spread.median()), text(spread.slowest()), millis.size());
+      return "%s, %s (%d runs)"
+          .formatted(text(spread.median()), text(spread.slowest()), millis.size());
     }
 
     private String text(long time) {

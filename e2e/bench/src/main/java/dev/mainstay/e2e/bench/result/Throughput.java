@@ -46,15 +46,7 @@ public record Throughput(
       Side direct,
       Side throughHAProxy,
       double haproxyCoresAtRest,
-      double haproxyCpuSecondsPer10k) {
-    double addedMedianMs() {
-      return (throughHAProxy.medianMicros() - direct.medianMicros()) / 1000.0;
-    }
-
-    double addedP99Ms() {
-      return (throughHAProxy.p99Micros() - direct.p99Micros()) / 1000.0;
-    }
-  }
+      double haproxyCpuSecondsPer10k) {}
 
   /** Results of one path. Latencies are in microseconds and without failed requests. */
   @JsonPropertyOrder({"requests", "failed", "medianMicros", "p99Micros"})

@@ -2,6 +2,7 @@ package dev.mainstay.e2e.bench.result;
 
 import dev.mainstay.e2e.bench.result.Throughput.Cost;
 import dev.mainstay.e2e.bench.result.Throughput.LoadedRollOut;
+import dev.mainstay.e2e.bench.result.Throughput.Side;
 import dev.mainstay.e2e.bench.result.Throughput.Watches;
 import java.util.List;
 import java.util.Locale;
@@ -18,22 +19,16 @@ public final class ThroughputSection {
     Table table =
         Table.of(
             "throughput",
-            "load | per second | direct median | p99 | failed | through HAProxy median | p99"
-                + " | failed | added median | added p99 | idle cores | CPU seconds for 10 000");
+            "load | per second | direct | through HAProxy | failed | CPU seconds for 10 000");
     for (Cost cost : seen.costs()) {
       table =
           table.withRow(
               cost.load(),
               cost.perSecond(),
-              millis(cost.direct().medianMicros() / 1000.0),
-              millis(cost.direct().p99Micros() / 1000.0),
-              cost.direct().failed() + " of " + cost.direct().requests(),
-              millis(cost.throughHAProxy().medianMicros() / 1000.0),
-              millis(cost.throughHAProxy().p99Micros() / 1000.0),
-              cost.throughHAProxy().failed() + " of " + cost.throughHAProxy().requests(),
-              millis(cost.addedMedianMs()),
-              millis(cost.addedP99Ms()),
-              number("%.3f", cost.haproxyCoresAtRest()),
+              latency(cost.direct()),
+              latency(cost.throughHAProxy()),
+              "%d of %d"
+                  .formatted(cost.throughHAProxy().failed(), cost.throughHAProxy().requests()),
               number("%.2f", cost.haproxyCpuSecondsPer10k()));
     }
     return table.measuredWith("bench-throughput", seen.testbed().machine().text());
@@ -66,8 +61,10 @@ public final class ThroughputSection {
             number("%.1f KiB", seen.kibPerConnection()));
   }
 
-  private static String millis(double value) {
-    return number("%.2f", value);
+  private static String latency(Side side) {
+    return number("%.2f", side.medianMicros() / 1000.0)
+        + ", "
+        + number("%.2f", side.p99Micros() / 1000.0);
   }
 
   private static String number(String format, double value) {

@@ -97,7 +97,7 @@ public final class MainstayInstallation implements Installation {
     awaitWhole(LIMIT);
   }
 
-  /** Follows {@code docs/kubernetes-service.md}. */
+  /** Follows {@code docs/endpoint.md#let-pods-use-the-virtual-ip}. */
   @Override
   public void installForPods() {
     install(List.of("kubernetesService.enabled=true"));

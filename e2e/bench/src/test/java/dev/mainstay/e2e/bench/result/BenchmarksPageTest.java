@@ -30,23 +30,19 @@ class BenchmarksPageTest {
   @Test
   void pageAndChartShowTheCommittedResults() {
     // When, Then
-    for (String name : BenchmarksPage.PAGES) {
-      assertThat(ROOT.resolve(name)).as(REMEDY).hasContent(page.text(name));
-    }
+    assertThat(ROOT.resolve(BenchmarksPage.PAGE)).as(REMEDY).hasContent(page.text());
     assertThat(ROOT.resolve(BenchmarksPage.CHART)).as(REMEDY).hasContent(page.chart());
   }
 
   @Test
   void pageHasEachResultOnceAndNoOtherTable() {
     // When
-    String text = String.join("", BenchmarksPage.PAGES.stream().map(page::text).toList());
-    List<String> shown =
-        BenchmarksPage.PLACE.matcher(text).results().map(m -> m.group(1) + Table.SUFFIX).toList();
+    List<String> shown = page.places().stream().map(name -> name + Table.SUFFIX).toList();
 
     // Then
     assertThat(shown)
         .containsExactlyInAnyOrder(RESULTS.toFile().list((_, name) -> name.endsWith(Table.SUFFIX)));
-    assertThat(BenchmarksPage.PLACE.matcher(text).replaceAll("")).doesNotContain("\n|");
+    assertThat(BenchmarksPage.PLACE.matcher(page.text()).replaceAll("")).doesNotContain("\n|");
   }
 
   @Test
@@ -71,20 +67,17 @@ class BenchmarksPageTest {
   @Test
   void benchmarksWriteTheColumnsOfTheCommittedResults() {
     // When
-    List<Table> tables = new ArrayList<>(ClientsSection.tables(FaultTable.EMPTY));
-    tables.addAll(FailoverSection.tables(FaultTable.EMPTY));
-    tables.addAll(IdleSection.tables(IdleTable.EMPTY));
-    tables.addAll(ThroughputSection.tables(ThroughputSectionTest.THROUGHPUT));
-    tables.add(Ipv6Section.table(FaultTable.EMPTY));
+    List<Table> tables = new ArrayList<>();
+    tables.add(ClientsSection.table(FaultTable.EMPTY));
+    tables.add(FailoverSection.table(FaultTable.EMPTY));
+    tables.add(IdleSection.tables(IdleTable.EMPTY).getFirst());
+    tables.add(ThroughputSection.tables(ThroughputSectionTest.THROUGHPUT).getFirst());
     tables.add(PartialFailuresSection.table(FaultTable.EMPTY));
     tables.add(PartialFailuresSection.slowLeader(FaultTable.EMPTY));
-    tables.add(PartialFailuresSection.idle(IdleTable.EMPTY));
     tables.add(MaintenanceSection.table(FaultTable.EMPTY));
-    tables.add(NodeChangesSection.table(FaultTable.EMPTY));
     tables.add(ServicesSection.table(List.of()));
     tables.add(BackupSection.table(List.of(), HERE.machine()));
     tables.add(BackupSection.costs(List.of(), HERE.machine()));
-    tables.add(ExportSection.table(List.of(), HERE.machine()));
     tables.add(new LeasesSection(HERE.machine(), List.of(1L), List.of(1L), List.of(1L)).table());
 
     // Then
@@ -93,20 +86,34 @@ class BenchmarksPageTest {
     }
   }
 
-  /** A cell ends with its number of runs. The alternatives' columns have fewer. */
+  /**
+   * A cell ends with its number of runs. The alternatives' columns have fewer. The two rows in
+   * which etcd's leader dies are left out, because only every third run counts there.
+   */
   @ParameterizedTest(name = "{0}, columns {1} to {2}: {3} runs")
-  @CsvSource({"clients, 2, 2, 5", "clients, 3, 4, 2", "ipv6, 2, 4, 5", "prefer-local, 2, 4, 5"})
+  @CsvSource({"clients, 2, 2, 5", "clients, 3, 4, 2", "prefer-local, 0, 2, 5"})
   void publishedTimesHaveEnoughRuns(String name, int firstColumn, int lastColumn, int least) {
     // When
     var runs =
-        page.table(name).rows().stream()
-            .skip(1)
+        withoutDeadLeader(page.table(name)).stream()
             .flatMap(row -> row.subList(firstColumn, lastColumn + 1).stream())
             .filter(cell -> !cell.isEmpty())
             .map(cell -> Integer.valueOf(cell.replaceAll(".*\\(|\\)", "")));
 
     // Then
     assertThat(runs).isNotEmpty().allMatch(count -> count >= least);
+  }
+
+  private static List<List<String>> withoutDeadLeader(Table table) {
+    List<List<String>> rows = new ArrayList<>();
+    String fault = "";
+    for (List<String> row : table.rows().subList(1, table.rows().size())) {
+      fault = row.getFirst().isEmpty() ? fault : row.getFirst();
+      if (!fault.endsWith("with etcd's leader")) {
+        rows.add(row);
+      }
+    }
+    return rows;
   }
 
   @Test
@@ -120,7 +127,7 @@ class BenchmarksPageTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"clients, 14", "ipv6, 5", "failover, 15", "idle, 5", "services, 13"})
+  @CsvSource({"clients, 9", "failover, 15", "idle, 3", "services, 10"})
   void partialRunHasReplacedNoWholeTable(String name, int rows) {
     assertThat(page.table(name).rows()).hasSizeGreaterThan(rows);
   }

@@ -36,25 +36,20 @@ class ClientsSectionTest {
   @Test
   void runsInWhichTheLeaderDiedStandApart() {
     // When, Then
-    assertThat(Table.forConsole(ClientsSection.tables(TABLE)))
+    assertThat(ClientsSection.table(TABLE).markdown())
         .containsSubsequence(
             "| holder loses its power | watch from the host | 0.6, 1.7 (2) | over 60 (1) |  |\n",
-            "|  | new connections | 0.28, 0.28 (2) | 0.28 (1) |  |\n",
-            "clients-leader-dies",
-            "| watch from the host | 1.9 (1) |  |  |\n",
-            "| etcd accepts writes | 1.2 (1) |",
-            "| Mainstay | Balanced | 9 | 0 | 0 | 0 |",
-            "| kube-vip's manifest | ARP | 0 | 3 | 0 | 0 |")
+            "| holder loses its power, with etcd's leader | watch from the host | 1.9 (1) |  |  |\n")
         .doesNotContain("| planned switchover");
   }
 
   @Test
   void barsOfTheChartHaveOneScale() {
     // When, Then
-    assertThat(ClientsChart.of(ClientsSection.tables(TABLE).getFirst()).orElseThrow())
+    assertThat(ClientsChart.of(ClientsSection.table(TABLE)).orElseThrow())
         .containsSubsequence("Mainstay", "width=\"4\"", "0.6 s", "width=\"420\"", "over 60 s")
-        .containsSubsequence("New connections", "width=\"1\"", "0.28 s");
-    assertThat(ClientsChart.of(ClientsSection.tables(FaultTable.EMPTY).getFirst())).isEmpty();
+        .doesNotContain("1.9 s");
+    assertThat(ClientsChart.of(ClientsSection.table(FaultTable.EMPTY))).isEmpty();
   }
 
   @Test

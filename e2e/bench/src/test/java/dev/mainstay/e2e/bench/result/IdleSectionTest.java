@@ -55,7 +55,7 @@ class IdleSectionTest {
   }
 
   @Test
-  void comparesEachProviderWithApiServerOfSameNode() {
+  void addsUpOnlyTheContainersOfEachProvider() {
     // When, Then
     assertThat(Table.forConsole(IdleSection.tables(TABLE)))
         .contains(
@@ -66,14 +66,14 @@ class IdleSectionTest {
         .contains(
             """
             |---|---|---|---|---|---|---|
-            | HAProxyKeepalived | 1.25 | 5.00 | 4.00 | 2.00 | 0.25 | 1.00 | 144 MiB | 141 MiB | 1 | 1.25 |
-            | HAProxyKeepalived, two endpoints | 1.75 | 5.00 | 4.00 | 2.00 | 0.35 | 1.10 | 72 MiB | 71 MiB | 1 | 1.75 |
-            | kube-vip-manifest | 0.25 | 5.00 | 4.00 | 2.00 | 0.05 | 0.05 | 72 MiB | 71 MiB | 1 | 0.25 |
+            | HAProxyKeepalived | 1.25 | 1.00 | 1.25 | 144 MiB | 141 MiB | 1 |
+            | HAProxyKeepalived, two endpoints | 1.75 | 1.10 | 1.75 | 72 MiB | 71 MiB | 1 |
+            | kube-vip-manifest | 0.25 | 0.05 | 0.25 | 72 MiB | 71 MiB | 1 |
             """);
   }
 
   @Test
-  void listsContainersOfMainstayAndWhatSecondEndpointAdds() {
+  void listsContainersOfMainstay() {
     // Given
     IdleTable table =
         TABLE.with(
@@ -91,11 +91,6 @@ class IdleSectionTest {
             |---|---|---|---|
             | mainstay-main-vip/agent | 0.25 | 0.20 | 72 MiB |
             | mainstay-operator/operator | 2.00 | 1.80 | 72 MiB |
-
-            idle-second-endpoint.tsv
-            | node with both virtual IPs | each other node |
-            |---|---|
-            | 0.50 % | 0.10 % |
             """);
   }
 
@@ -112,7 +107,7 @@ class IdleSectionTest {
 
     // When, Then
     assertThat(Table.forConsole(IdleSection.tables(new IdleTable(runs))))
-        .contains("| 1.50 | 5.00 | 4.00 | 2.00 | 0.30 | 3.50 | 108 MiB | 106 MiB | 2 | 5.00 |");
+        .contains("| 1.50 | 3.50 | 5.00 | 108 MiB | 106 MiB | 2 |");
   }
 
   @Test
@@ -120,7 +115,7 @@ class IdleSectionTest {
     // When, Then
     assertThat(Table.forConsole(IdleSection.tables(TABLE.only("kube-vip-manifest"))))
         .contains("| kube-vip-manifest |")
-        .doesNotContain("idle-containers", "idle-second-endpoint");
+        .doesNotContain("idle-containers");
   }
 
   @Test

@@ -25,7 +25,8 @@ class PartialFailuresSectionTest {
 
     // When, Then
     assertThat(PartialFailuresSection.table(runs).markdown())
-        .contains("starts on the holder | 11.0 s | 11.0 s, no recovery, 8.0 s | not measured |");
+        .contains(
+            "starts on the holder | 11.0, no recovery (3) | 1.0, no recovery (3) | not measured |");
     assertThat(lastFailsAt(9, true).gapsMs()).isEqualTo(1000);
   }
 

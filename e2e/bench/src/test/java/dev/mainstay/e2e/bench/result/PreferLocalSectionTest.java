@@ -12,7 +12,7 @@ class PreferLocalSectionTest {
   void tableCountsTheWatchesThatEnded() {
     // When, Then
     assertThat(PreferLocalSection.table(table(5)).markdown())
-        .contains("| Mainstay with `PreferLocal` | 0.1, 0.1 (5) | not measured |", "| 10 of 25 |");
+        .contains("| 0.1, 0.1 (5) | not measured |", "| 10 of 25 |");
   }
 
   private static FaultTable table(int runs) {
@@ -22,10 +22,13 @@ class PreferLocalSectionTest {
             Map.of(ClientKind.HOST_WATCH, new Gap(100, true)),
             Map.of(Ending.NONE, 3, Ending.RESET, 1, Ending.CLOSED, 1));
     FaultTable table = FaultTable.EMPTY;
-    for (RowKey key : PreferLocalSection.ROWS) {
-      for (int i = 0; i < runs; i++) {
-        table = table.with(key, "any", Samples.HERE, Samples.run(14, 280, 5, null, 50).with(times));
-      }
+    for (int i = 0; i < runs; i++) {
+      table =
+          table.with(
+              PreferLocalSection.ROW,
+              "any",
+              Samples.HERE,
+              Samples.run(14, 280, 5, null, 50).with(times));
     }
     return table;
   }

@@ -52,7 +52,7 @@ class ServicesSectionTest {
             """
             | what | provider | result |
             |---|---|---|
-            | the holder loses its power, Local | Mainstay | min 300 ms, median 350 ms, slowest 400 ms (3 runs) |
+            | the holder loses its power, Local | Mainstay | 350 ms, 400 ms (3 runs) |
             | the holder loses its power, Local | MetalLB 0.16.2 | 3400 ms (1 run) |
             | the holder loses its power, Local, no API | kube-vip 1.2.1 | not within 60 s (2 runs) |
             | 50 Services created and deleted under load | Mainstay | 0 moves of other addresses, 0 of the API's; 0 of 9000 requests failed |

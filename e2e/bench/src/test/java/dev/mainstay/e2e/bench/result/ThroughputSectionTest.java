@@ -31,8 +31,7 @@ class ThroughputSectionTest {
     // When, Then
     assertThat(Table.forConsole(ThroughputSection.tables(THROUGHPUT)))
         .contains(
-            "| new connections | 50 | 4.00 | 9.00 | 0 of 3000 | 4.15 | 9.50 | 1 of 3000"
-                + " | 0.15 | 0.50 | 0.041 | 0.46 |",
+            "| new connections | 50 | 4.00, 9.00 | 4.15, 9.50 | 1 of 3000 | 0.46 |",
             "| 350 | 2 of 30000 | 12 ms | 44 ms |",
             "| 4999 of 5000 | 0 | 2500 | 0 of 900 | 30 MiB | 330 MiB | 61.5 KiB |");
   }

@@ -17,6 +17,9 @@ import java.util.function.Predicate;
 /**
  * Marks the API servers of the node with the drain guard's permit, of nodes that lose packets, and
  * those that serve badly. With BGP, it also withdraws the routes of a drained node.
+ *
+ * <p>A load balancer that has just started may use a marked server for a second, and one that is
+ * shutting down keeps its connections.
  */
 public final class DrainWatch {
   /** kube-vip withdraws its routes after two failed checks, which are two seconds apart. */

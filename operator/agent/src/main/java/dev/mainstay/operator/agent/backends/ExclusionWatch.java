@@ -11,6 +11,10 @@ import java.util.function.Consumer;
  *
  * <p>An excluded node also gives up the virtual IPs, because its pods follow that other data. Its
  * load balancers use no API server at all, so kube-vip loses its Lease and withdraws its routes.
+ *
+ * <p>The kubelet of a restored node runs the pods of the snapshot. So that node excludes itself
+ * only if the snapshot has an EtcdTopology. A member that is restored with the old cluster id is
+ * not found this way, but it crashes as soon as the leader reaches it.
  */
 public final class ExclusionWatch {
   private final EndpointAgentContext machine;

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The one decision about API servers. A server gets no new connections only while another one
  * works, and loses its connections only after a fresh, good answer from such a server.
- * docs/dev/agent.md names the rules and their exceptions.
+ * docs/design.md names the rules and their exceptions.
  */
 record ServerPolicy(List<ServerEvidence> servers, long now) {
   /** The last one starts after 1.125 s, so one second of packet loss ends nothing. */

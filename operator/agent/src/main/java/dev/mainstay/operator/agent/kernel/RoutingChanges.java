@@ -35,6 +35,8 @@ public final class RoutingChanges {
    */
   public static void add(String nic, IpPrefix prefix, AddressOptions options) throws IOException {
     ByteBuffer message = address(nic, prefix.address(), prefix);
+    // Duplicate address detection would take a second at each move, and would disable the address
+    // if the former holder still answers.
     int flags =
         (prefix.address().family() == Family.IPV6 ? NODAD : 0)
             | (options.prefixRoute() ? 0 : NOPREFIXROUTE);

@@ -14,6 +14,9 @@ import java.util.TreeMap;
 /**
  * Detects that the node has lost an address from which it speaks VRRP. A backup without this
  * address hears no holder any more and would take the virtual IP.
+ *
+ * <p>The agent has to do this, because keepalived's own {@code track_src_ip} has no effect in
+ * 2.3.3.
  */
 public final class SourceLoss {
   /**

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The commands of docs/restore.md, with a real S3 server behind a private CA. */
+/** The commands of docs/recovery.md, with a real S3 server behind a private CA. */
 @Tag("daemons")
 @Execution(ExecutionMode.CONCURRENT)
 class FetchGuideTest {
@@ -179,7 +179,7 @@ class FetchGuideTest {
   }
 
   private String run(String block, int status) throws Exception {
-    var page = Files.readString(Path.of("../../docs/restore.md"));
+    var page = Files.readString(Path.of("../../docs/recovery.md"));
     int start = page.indexOf("\n# " + block + "\n");
     var log = folder.resolve("output");
     var shell =

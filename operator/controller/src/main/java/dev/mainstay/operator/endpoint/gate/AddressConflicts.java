@@ -23,7 +23,8 @@ public final class AddressConflicts {
    * Stopping the program first would take the API away, perhaps from the kubelets that Mainstay
    * needs.
    */
-  static final String MIGRATE = "leave it running, and follow docs/from-keepalived.md";
+  static final String MIGRATE =
+      "leave it running, and follow docs/migrate.md#from-keepalived-and-haproxy";
 
   private AddressConflicts() {}
 
@@ -141,7 +142,7 @@ public final class AddressConflicts {
           EndpointReason.ADDRESS_IN_USE,
           ("ControlPlaneEndpoint %s: %s is in use by kube-vip on node %s. keepalived already runs for the"
                   + " other virtual IPs, so it cannot wait until kube-vip stops. Give this address a"
-                  + " ControlPlaneEndpoint of its own: docs/from-kube-vip.md.")
+                  + " ControlPlaneEndpoint of its own: docs/migrate.md#from-kube-vip.")
               .formatted(facts.name(), field(facts, address), kubeVip));
     }
     Set<String> managed = new TreeSet<>(nodes);

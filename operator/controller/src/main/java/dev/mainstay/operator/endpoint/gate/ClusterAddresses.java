@@ -29,7 +29,7 @@ final class ClusterAddresses {
             EndpointReason.CLUSTER_NEEDS_ADDRESS,
             ("%s: spec.virtualIPs no longer has %s, but %s. The data plane keeps running"
                     + " unchanged. Put the address back until the cluster uses another:"
-                    + " docs/existing-cluster.md. To remove it on purpose, and disconnect its"
+                    + " docs/migrate.md#from-one-api-server-or-a-dns-name. To remove it on purpose, and disconnect its"
                     + " clients: %s")
                 .formatted(
                     EndpointPolicy.subject(facts),

@@ -109,7 +109,7 @@ public record PartialFailures(Map<String, String> evidence) {
                         "Partial failure: node %s %s. ".formatted(node.getKey(), node.getValue()))
                 .collect(Collectors.joining())
         + (evidence.size() > MAX_NAMED ? "status.nodes lists further nodes. " : "")
-        + "If this persists, check the node's firewall, link and MTU: docs/partial-failures.md.";
+        + "If this persists, check the node's firewall, link and MTU: docs/failover.md#partial-failures.";
   }
 
   /** The same for one node. */

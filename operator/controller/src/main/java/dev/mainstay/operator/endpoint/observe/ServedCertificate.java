@@ -68,7 +68,7 @@ public record ServedCertificate(
   /** Explains one entry of {@link #refused}. */
   public static String message(String node, String flaw) {
     return ("The certificate of the API server on %s %s, so clients would refuse it. That server counts as down,"
-            + " and gets new connections only as the last resort: docs/certificates.md#one-bad-certificate.")
+            + " and gets new connections only as the last resort: docs/maintenance.md#one-bad-certificate.")
         .formatted(node, flaw);
   }
 

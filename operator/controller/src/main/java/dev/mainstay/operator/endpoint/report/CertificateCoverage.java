@@ -65,7 +65,7 @@ final class CertificateCoverage {
     return switch (layout) {
       case KUBEADM ->
           ("On each of these nodes, one after the other, add %s to apiServer.certSANs with the"
-                  + " commands in step 1 of docs/existing-cluster.md. They check that the new certificate"
+                  + " commands in docs/migrate.md#add-the-address-to-the-certificate. They check that the new certificate"
                   + " keeps every name and address. kubeadm init phase certs apiserver alone can drop the"
                   + " API server's own address.")
               .formatted(addresses);
@@ -73,7 +73,7 @@ final class CertificateCoverage {
           "On each server, one after the other: add %s to tls-san in %s."
               .formatted(addresses, layout.configuration());
       case OTHER ->
-          "Add %s to the subject alternative names of that certificate: docs/distributions.md."
+          "Add %s to the subject alternative names of that certificate: docs/ports.md#distributions."
               .formatted(addresses);
     };
   }

@@ -38,7 +38,7 @@ public final class ClusterUse {
     if (named.isEmpty()) {
       return ConditionResult.unknown(
           "No ConfigMap of kubeadm was found, so nothing was checked. Let the other nodes use a"
-              + " virtual IP: docs/distributions.md.");
+              + " virtual IP: docs/ports.md#distributions.");
     }
     List<String> others =
         named.stream()
@@ -57,7 +57,7 @@ public final class ClusterUse {
             EndpointReason.OTHER_SERVER_NAMED,
             ("The server in ConfigMap %s is not a virtual IP with port %d. Configuration"
                     + " generated from it does not survive the loss of that server:"
-                    + " docs/existing-cluster.md has the commands.")
+                    + " docs/migrate.md#from-one-api-server-or-a-dns-name has the commands.")
                 .formatted(String.join(", ", others), port));
   }
 
@@ -109,7 +109,7 @@ public final class ClusterUse {
     return "A virtual IP with port %d is the server in ConfigMap %s."
             .formatted(
                 port, named.stream().map(NamedServer::configMap).collect(Collectors.joining(", ")))
-        + " The settings of the pod network and the files on workers were not read: docs/existing-cluster.md.";
+        + " The settings of the pod network and the files on workers were not read: docs/migrate.md#from-one-api-server-or-a-dns-name.";
   }
 
   /** The IP addresses of a server that is given as a URL, or as host and port. */

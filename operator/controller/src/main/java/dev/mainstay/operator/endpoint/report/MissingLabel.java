@@ -27,7 +27,7 @@ final class MissingLabel {
             .sorted()
             .collect(Collectors.joining(", "));
     String label =
-        "the label %s. Put it back: docs/replace-node.md#when-a-node-registers-again."
+        "the label %s. Put it back: docs/maintenance.md#when-a-node-registers-again."
             .formatted(Node.selectorText(facts.spec().nodeLabels()));
     if (!servers.isEmpty()) {
       return "An API server also runs on %s, whose Node lacks %s".formatted(servers, label);

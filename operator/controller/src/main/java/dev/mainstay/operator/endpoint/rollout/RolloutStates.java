@@ -128,7 +128,7 @@ final class RolloutStates {
         ? ""
         : ("ControlPlaneEndpoint %s: kube-vip on node %s has the virtual IP. keepalived is ready on"
                 + " the nodes, and takes it as soon as kube-vip has stopped on all of them:"
-                + " docs/from-kube-vip.md has the commands.")
+                + " docs/migrate.md#from-kube-vip has the commands.")
             .formatted(facts.name(), node);
   }
 

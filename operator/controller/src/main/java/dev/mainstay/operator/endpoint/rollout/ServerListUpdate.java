@@ -123,7 +123,7 @@ public record ServerListUpdate(
                     ("HAProxy keeps the API server of %s at %s until another one passes its health"
                             + " check. If this persists, check that the API servers of %s answer"
                             + " on the InternalIPs of their Nodes. For a single node with a new address, see"
-                            + " docs/operations.md.")
+                            + " docs/maintenance.md#remove-a-node.")
                         .formatted(
                             kept.name(), kept.address(), String.join(", ", wanted.names()))));
   }

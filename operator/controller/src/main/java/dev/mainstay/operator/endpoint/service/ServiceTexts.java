@@ -14,7 +14,8 @@ public final class ServiceTexts {
               + " servers.");
 
   private static final String FLAG = "--endpoint-reconciler-type=none";
-  private static final String GUIDE = "docs/kubernetes-service.md has the commands.";
+  private static final String GUIDE =
+      "docs/endpoint.md#let-pods-use-the-virtual-ip has the commands.";
   private static final String UPGRADE =
       "helm upgrade mainstay CHART -n NAMESPACE --reset-then-reuse-values --set ";
 

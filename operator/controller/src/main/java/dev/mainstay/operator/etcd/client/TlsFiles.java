@@ -138,7 +138,7 @@ public record TlsFiles(
                 + " AppArmor on that node blocks the container etcd-certificates. For SELinux,"
                 + " set seLinuxType to spc_t."
             : "Set the directory and the files in the chart's value etcd.certificates:"
-                + " docs/distributions.md.";
+                + " docs/ports.md#distributions.";
     return new EtcdCallException(
         Failure.CREDENTIALS_MISSING, "cannot read " + problem + ". " + remedy, cause);
   }

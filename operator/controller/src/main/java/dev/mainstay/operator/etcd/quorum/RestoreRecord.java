@@ -124,7 +124,7 @@ public final class RestoreRecord {
         ? ""
         : ("After the restore, let %s rejoin: run \"/var/lib/mainstay/etcd/restore rejoin %s\" as root on each,"
                 + " or run restore-cluster.sh again. If a node is gone for good, delete its Node."
-                + " Before you switch one on, read docs/restore.md#a-node-that-was-off.")
+                + " Before you switch one on, read docs/recovery.md#a-node-that-was-off.")
             .formatted(
                 Excerpt.start(String.join(", ", awaited(restore)), LONGEST_NAMES), restore.node());
   }

@@ -70,7 +70,10 @@ record LostMember(RepairFacts facts, MemberResult member) {
             : "The new Node %s has its name or address, and can make it look alive. If that is a new machine, run kubeadm reset there, delete that Node, wait for the removal, and join again."
                 .formatted(member.node());
     boolean kubeadm = facts.seen().targets().layout() == Layout.KUBEADM;
-    return warning(removal() + (kubeadm ? " " + earlyJoin : "") + " See docs/replace-node.md.");
+    return warning(
+        removal()
+            + (kubeadm ? " " + earlyJoin : "")
+            + " See docs/maintenance.md#replace-a-dead-node.");
   }
 
   private String removal() {

@@ -69,7 +69,7 @@ public record SlowMember(EtcdFacts seen, RepairMemory memory) {
                     "etcd's %s has a slow disk. ".formatted(member)
                         + disks().describe(latest).orElseThrow()
                         + (leads() ? " " + stopped(facts).orElseGet(this::command) : "")
-                        + " See docs/slow-members.md."));
+                        + " See docs/etcd.md#a-slow-member."));
   }
 
   /** A drain with the permit takes a node away, and the guard chooses the leader then. */

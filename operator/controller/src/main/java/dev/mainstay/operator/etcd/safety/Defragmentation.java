@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://github.com/etcd-io/etcd/pull/20653">the fix in etcd 3.5</a>
  */
 public final class Defragmentation {
-  private static final String PAGE = "docs/etcd-repairs.md#before-you-defragment.";
+  private static final String PAGE = "docs/etcd.md#before-you-defragment.";
 
   /** For advice that may reach a member whose version is not known. */
   public static final String CAUTION =

@@ -179,7 +179,7 @@ public record Disruption(
       case ADDRESS, ADDRESS_UNKNOWN ->
           "The virtual IPs may need %s: %s.".formatted(titles, addressProblems(rulings));
       case COMPONENT ->
-          "Without %s, no node would be left to run %s. Repair or uncordon another node first: see docs/conditions.md."
+          "Without %s, no node would be left to run %s. Repair or uncordon another node first: see docs/reasons.md#disruptionallowed."
               .formatted(titles, lostComponents(rulings, rule));
       case ALARMS_UNKNOWN -> NO_STATUS;
       case LINKS_UNKNOWN ->

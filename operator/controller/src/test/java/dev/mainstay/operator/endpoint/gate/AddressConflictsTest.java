@@ -134,7 +134,7 @@ class AddressConflictsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "192.0.2.7, 'leave it running, and follow docs/from-keepalived.md'",
+    "192.0.2.7, 'leave it running, and follow docs/migrate.md#from-keepalived-and-haproxy'",
     "192.0.2.100, Allow"
   })
   void keepalivedOfOtherAddressesCanBeOverruled(String adopt, String expected) {

@@ -229,7 +229,7 @@ class EndpointPolicyTest {
     "192.0.2.100, 7443, 7443, Allow",
     "192.0.2.100, 7444, 8443, already used by ControlPlaneEndpoint other",
     "192.0.2.100, 9100, 8443, in use by another program",
-    "192.0.2.100, 9100, 8443, follow docs/from-keepalived.md",
+    "192.0.2.100, 9100, 8443, follow docs/migrate.md#from-keepalived-and-haproxy",
     "192.0.2.7,   8443, 8443, still served by ControlPlaneEndpoint other"
   })
   void whatRunsCountsMoreThanWhatASpecSays(String address, int port, int own, String expected) {

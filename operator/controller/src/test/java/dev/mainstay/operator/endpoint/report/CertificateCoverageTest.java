@@ -40,7 +40,9 @@ class CertificateCoverageTest {
     assertThat(line.status()).isEqualTo(ConditionStatus.FALSE);
     assertThat(line.message())
         .startsWith("The API server's certificate lacks virtual IP 192.0.2.101 on cp-1:")
-        .contains("add 192.0.2.101 to apiServer.certSANs", "step 1 of docs/existing-cluster.md")
+        .contains(
+            "add 192.0.2.101 to apiServer.certSANs",
+            "docs/migrate.md#add-the-address-to-the-certificate")
         .doesNotContain("mv /etc/kubernetes");
     assertThat(line.message().length()).isLessThan(2048);
   }
@@ -52,7 +54,7 @@ class CertificateCoverageTest {
           """
           K3S   | tls-san in /etc/rancher/k3s/config.yaml, then systemctl restart k3s.
           RKE2  | tls-san in /etc/rancher/rke2/config.yaml, then systemctl restart rke2-server.
-          OTHER | docs/distributions.md.
+          OTHER | docs/ports.md#distributions.
           """)
   void otherDistributionsGetTheirOwnCommandsOrNone(Layout layout, String remedy) {
     // When

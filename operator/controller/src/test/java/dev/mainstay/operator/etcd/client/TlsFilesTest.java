@@ -41,7 +41,7 @@ class TlsFilesTest {
           """
           # cause,                   remedy
           permission denied,         etcd.certificates.anyOwner
-          no such file or directory, docs/distributions.md
+          no such file or directory, docs/ports.md#distributions
           """)
   void errorTellsWhyTheSidecarCopiedNothing(String cause, String remedy) throws IOException {
     // Given

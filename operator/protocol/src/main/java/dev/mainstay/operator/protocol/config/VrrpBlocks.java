@@ -66,6 +66,7 @@ final class VrrpBlocks {
           file.line(word("vrrp_garp_master_delay 1"));
           file.line(word("vrrp_garp_master_repeat 3"));
           // A switch that missed the first announcements learns the port within a minute.
+          // With a shorter time, two holders would send the clients back and forth.
           file.line(word("vrrp_garp_master_refresh 60"));
           file.line(word("vrrp_garp_master_refresh_repeat 1"));
           // After a network was split, two nodes hold the address. The one with the lower priority

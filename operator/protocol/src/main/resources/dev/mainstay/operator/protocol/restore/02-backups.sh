@@ -191,7 +191,7 @@ minors_differ() {
 compare_version() {
   if minors_differ "$(info "$1" "$2")" "$(image_tag "$4")"; then
     warn "the backup is from $3 $(info "$1" "$2"), but $(manifest "$4") starts $(image_tag "$4")." \
-      "A restore changes no version. To roll back after a failed upgrade, see docs/restore.md."
+      "A restore changes no version. To roll back after a failed upgrade, see docs/recovery.md#roll-back-a-failed-upgrade."
   fi
 }
 
@@ -201,7 +201,7 @@ compare_versions() {
   # Since some patch releases, kubeadm's certificate needs a binding that older data lacks.
   set -- "$(info "$1" kubernetes-version)" "$(image_tag kube-apiserver)"
   [[ -z $1 || -z $2 || $1 == "$2" ]] ||
-    say "Kubernetes has changed from $1 to $2. If \"kubectl logs\" is Forbidden afterwards, see docs/restore.md."
+    say "Kubernetes has changed from $1 to $2. If \"kubectl logs\" is Forbidden afterwards, see docs/recovery.md#if-kubectl-logs-is-forbidden."
 }
 
 # With spec.backup.keepDays, Mainstay spares a backup with this mark for a week.

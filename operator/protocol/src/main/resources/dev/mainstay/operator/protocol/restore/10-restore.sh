@@ -100,7 +100,7 @@ start_restored() {
   others=$(on_other_nodes "$1" "$SELF rejoin $(host_of "$client_url")")
   [[ -z $others ]] || say "Rejoin the other nodes, one at a time:" "$others"
   say "Add new machines with kubeadm join." \
-    "If a running node is missing in \"kubectl get nodes\", see docs/replace-node.md#when-a-node-registers-again."
+    "If a running node is missing in \"kubectl get nodes\", see docs/maintenance.md#when-a-node-registers-again."
   step 'done'
 }
 

@@ -6,7 +6,7 @@ readonly MIB=$((1024 * 1024))
 require_stacked_etcd() {
   is_kubeadm_node ||
     fail "\"$1\" needs kubeadm's static pods of etcd and the API server, so it does not work with an external etcd, k3s or RKE2." \
-      "Restore the backup on a spare machine, and read it there: docs/restore.md#rehearse-a-restore" \
+      "Restore the backup on a spare machine, and read it there: docs/recovery.md#rehearse-a-restore" \
       "If kubeadm's files are not in $KUBERNETES_DIR, set KUBERNETES_DIR."
 }
 

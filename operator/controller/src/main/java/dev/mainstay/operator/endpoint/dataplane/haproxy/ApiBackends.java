@@ -50,6 +50,7 @@ record ApiBackends(ConfigWriter file, EndpointPlan plan, HealthChecks checks) {
     file.line(word("option srvtcpka"));
     file.line(word("srvtcpka-idle 16s"));
     file.line(word("srvtcpka-intvl 1s"));
+    // With 3 % packet loss each way, this ends one working connection in 22 000 each minute.
     file.line(word("srvtcpka-cnt 4"));
   }
 

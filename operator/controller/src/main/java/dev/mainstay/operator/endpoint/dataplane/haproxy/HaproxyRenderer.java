@@ -163,6 +163,8 @@ public final class HaproxyRenderer {
           share.clientPort();
           overflow.clientPort();
           logConnections();
+          // Ends a quiet connection to a dead client after 40 s. With 3 % packet loss each way,
+          // eight probes end less than one working connection in a million each minute.
           file.line(word("option clitcpka"));
           file.line(word("clitcpka-idle 24s"));
           file.line(word("clitcpka-intvl 2s"));

@@ -14,6 +14,8 @@ import dev.mainstay.operator.protocol.net.PortSlot;
 /**
  * The lines of haproxy.cfg for lb-overflow.lua, which leaves new connections to the other load
  * balancer while this one is full.
+ *
+ * <p>If the other one crashes meanwhile, connections are refused for up to 0.3 s.
  */
 record Overflow(ConfigWriter file, EndpointPlan plan, boolean ipv6) {
   /**

@@ -12,7 +12,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** {@code servers.lua}, which applies the {@code ServerList}, and its lines in haproxy.cfg. */
+/**
+ * {@code servers.lua}, which applies the {@code ServerList}, and its lines in haproxy.cfg.
+ *
+ * <p>Spare servers in haproxy.cfg would need no script, but would put their own names into the
+ * metrics. A reload would leave an old process behind for each change.
+ */
 public final class ServerScript {
   public static final String FILE = "servers.lua";
   public static final String TEXT = read();

@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The last NOSPACE recovery of each resource. A full etcd stores nothing, so a replica keeps its
  * own in its volume, and reads those of the others from their pages. Thread-safe.
+ *
+ * <p>When the pod is replaced, the notes are lost, and with them the limit of one recovery an hour.
  */
 public final class NoSpaceRecoveryNotes {
   /** Where a replica serves {@link #page}. */

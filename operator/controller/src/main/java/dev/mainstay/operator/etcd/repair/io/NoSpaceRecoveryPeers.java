@@ -7,7 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** The reports of the other replicas about their recoveries during one alarm. For one thread. */
+/**
+ * The reports of the other replicas about their recoveries during one alarm. For one thread.
+ *
+ * <p>Replicas that cannot reach each other may each begin a recovery, so each may try a failed step
+ * once. None of them takes a step while a member does not answer.
+ */
 final class NoSpaceRecoveryPeers {
   /** A replica that restarts within this time goes on with its cure. Later, another one begins. */
   private static final Duration SILENCE = Duration.ofMinutes(1);

@@ -39,7 +39,7 @@ final class NoSpaceRecoveryGates {
         .findFirst()
         .map(
             r ->
-                "the replica on %s has the stop file (docs/full-database.md#stop-the-recovery)"
+                "the replica on %s has the stop file (docs/etcd.md#stop-the-recovery)"
                     .formatted(r.node()));
   }
 

@@ -113,7 +113,7 @@ public final class NoSpaceRecoveryPlanner {
             ("NOSPACE recovery has stopped: the data itself is too large. After a compaction, %s"
                     + " uses %d MiB of its quota of %d MiB. Delete objects or raise"
                     + " --quota-backend-bytes; below %d %% the recovery starts again. See"
-                    + " docs/full-database.md#the-data-is-too-large.")
+                    + " docs/etcd.md#the-data-is-too-large.")
                 .formatted(
                     member.title(),
                     mib(member.space().inUse()),
@@ -144,7 +144,7 @@ public final class NoSpaceRecoveryPlanner {
       return fail(
           "%s stopped during its defragmentation, most likely killed by the kubelet after failed liveness probes"
               .formatted(member.title()),
-          "Give it more time (docs/etcd-repairs.md#a-slow-defragmentation)");
+          "Give it more time (docs/etcd.md#before-you-defragment)");
     }
     return fail(
         "the defragmentation of %s did not shrink its file".formatted(member.title()),
@@ -171,7 +171,7 @@ public final class NoSpaceRecoveryPlanner {
         cure.in(
             Phase.FAILED,
             ("NOSPACE recovery failed and will not be retried: %s%s. %s, and follow the steps on"
-                    + " the status page. See docs/full-database.md#troubleshoot-a-failed-recovery.")
+                    + " the status page. See docs/etcd.md#automatic-nospace-recovery.")
                 .formatted(what, cure.error().isEmpty() ? "" : " (" + cure.error() + ")", remedy)));
   }
 }

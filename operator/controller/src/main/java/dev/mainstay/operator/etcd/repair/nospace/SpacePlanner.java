@@ -129,7 +129,7 @@ public final class SpacePlanner {
     steps.add(
         new Step(
             "If the alarm is back, a member was skipped, or the data itself is too large. Then"
-                + " delete objects that you do not need (docs/full-database.md), or "
+                + " delete objects that you do not need (docs/etcd.md#a-full-database), or "
                 + raiseQuota()
                 + ". Begin again with step 2.",
             null));
@@ -156,7 +156,7 @@ public final class SpacePlanner {
             + member.title()
             + ", defragment the member. It is unresponsive meanwhile, and needs free disk space"
             + " for a copy of its data. If it is down, continue, and do this when it is back. If"
-            + " it restarts meanwhile, see docs/etcd-repairs.md#a-slow-defragmentation.",
+            + " it restarts meanwhile, see docs/etcd.md#before-you-defragment.",
         targets.stacked() ? Etcdctl.onNode(targets, member) : Etcdctl.of(targets, member),
         DEFRAGMENT);
   }
@@ -164,7 +164,7 @@ public final class SpacePlanner {
   private String preparation() {
     if (!targets.stacked()) {
       return "Work where you have etcdctl and the three files of the Secret:"
-          + " docs/etcd-repairs.md#recommendations.";
+          + " docs/etcd.md#recommendations.";
     }
     return switch (targets.layout()) {
       case KUBEADM, RKE2 -> "Work as root on the nodes. The commands do not use the API.";
