@@ -62,7 +62,7 @@ describe_cluster() {
   for pod in $(pods --selector mainstay.dev/component=operator); do
     section "HTTP endpoints on the node of $pod" "${kubectl[@]}" exec "$pod" --container operator -- "${read_pages[@]}"
   done
-  for pod in $(pods --selector app.kubernetes.io/name=mainstay); do
+  for pod in $(pods --selector 'app.kubernetes.io/name in (mainstay,mainstay-pool)'); do
     section "logs of $pod" "${kubectl[@]}" logs "$pod" --all-containers --prefix --timestamps --ignore-errors --tail "$log_lines"
   done
   return 0

@@ -3,6 +3,7 @@ package dev.mainstay.e2e.services;
 import static dev.mainstay.e2e.support.SharedCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.mainstay.e2e.Checkout;
 import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Mainstay;
@@ -60,6 +61,14 @@ class SharedAddressE2E {
     pools.awaitReady(POOL, 3);
     var _ = services.awaitAddress(FRONT);
     var _ = front.awaitAnswer();
+  }
+
+  @Test
+  void bugReportHasTheLogsOfThePool() {
+    String report =
+        new Guide(cluster).run(Checkout.read("support/bug-report.sh"), cluster.node("cp-1"));
+
+    assertThat(report).contains("logs of pod/mainstay-pool-");
   }
 
   @Test
