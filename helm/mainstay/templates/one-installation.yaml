@@ -10,7 +10,7 @@
 {{- /* commonLabels can replace the label, so a value that is no version passes. */}}
 {{- $version := dig "metadata" "labels" "app.kubernetes.io/version" "" (lookup "apps/v1" "DaemonSet" .Release.Namespace "mainstay-operator" | default dict) }}
 {{- if regexMatch "^0[.][1-5][.][0-9]+$" $version }}
-{{- fail (printf "Mainstay %s is installed. Upgrade to 0.6.0 first, and wait until its endpoints are Ready; see docs/install.md#upgrade." $version) }}
+{{- fail (printf "Mainstay %s is installed. Upgrade to 0.6.0 first, and wait until its endpoints are Ready. The changelog has the steps." $version) }}
 {{- end }}
 {{- end }}
 # Argo CD and "helm template" do not look at the cluster. So the API server refuses to give the rights of
