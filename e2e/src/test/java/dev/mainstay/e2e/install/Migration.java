@@ -147,7 +147,10 @@ record Migration(KubeadmCluster cluster, String name, List<String> addresses, in
           Waiting.sleep(Duration.ofMillis(200));
         }
       } catch (IOException e) {
-        ends += open ? 1 : 0;
+        if (open) {
+          ends++;
+          System.out.println(Instant.now() + " an open connection has ended: " + e);
+        }
         Waiting.sleep(Duration.ofMillis(200));
       }
     }

@@ -191,8 +191,9 @@ class MigrationE2E {
     apart.run(first, "Write the resources");
     LabNode holder = apart.awaitHolder(machines.subList(0, 1));
     LabNode bridge = nodes.getLast();
-    // A new holder announces its address again after five seconds. A user's has held it for longer.
-    Waiting.sleep(Duration.ofSeconds(8));
+    // keepalived's check needs six seconds to rise, an election four, and the winner announces its
+    // address again after five. A user's holder has had it for longer.
+    Waiting.sleep(Duration.ofSeconds(18));
 
     // When, Then
     moveIn(
