@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
+import dev.mainstay.e2e.Conditions;
 import dev.mainstay.e2e.Guide;
 import dev.mainstay.e2e.Leases;
 import dev.mainstay.e2e.Mainstay;
@@ -297,9 +298,9 @@ class MigrationE2E {
   }
 
   private static boolean isRefused(ControlPlaneEndpoint endpoint) {
-    return endpoint.getStatus() != null
-        && endpoint.getStatus().conditions().stream()
-            .anyMatch(c -> String.valueOf(c.message()).contains("is not Mainstay's manages it"));
+    return Conditions.find(endpoint, "Stalled")
+        .filter(c -> String.valueOf(c.message()).contains("is not Mainstay's manages it"))
+        .isPresent();
   }
 
   private static void assertWayBackNeedsAllAddressesOnOneNode(Migration two) {
