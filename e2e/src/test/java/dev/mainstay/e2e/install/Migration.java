@@ -125,6 +125,7 @@ record Migration(KubeadmCluster cluster, String name, List<String> addresses, in
           seen.requests(),
           seen.longestOutageMillis(),
           ends.join());
+      seen.outages().forEach(System.out::println);
       assertThat(seen.longestOutageMillis())
           .as("%s", seen.outages())
           .isLessThanOrEqualTo(1000 + seen.maxLatenessMillis());
