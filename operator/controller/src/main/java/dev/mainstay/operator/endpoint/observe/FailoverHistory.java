@@ -193,8 +193,8 @@ public final class FailoverHistory {
   }
 
   /**
-   * A node that hears nothing keeps the address, so its replica sees the move only after the
-   * repair.
+   * A node that hears nothing or stands still keeps the address, so its replica sees the move only
+   * after the repair.
    */
   private static boolean seenLate(List<Failover> history, List<Transition> move) {
     Transition first = move.getFirst();
@@ -204,8 +204,7 @@ public final class FailoverHistory {
             .filter(f -> first.observer().equals(f.from()) || first.observer().equals(f.to()))
             .filter(f -> Instant.parse(f.at()).isBefore(first.at()))
             .max(Comparator.comparing(f -> Instant.parse(f.at())))
-            .filter(
-                f -> first.observer().equals(f.from()) && f.cause().equals(PartialFailures.CAUSE))
+            .filter(f -> first.observer().equals(f.from()))
             .isPresent();
   }
 

@@ -179,6 +179,29 @@ class FailoverHistoryTest {
   }
 
   @Test
+  void holderThatStoodStillAddsNoMoveWhenItResumes() {
+    // Given
+    FailoverStatus before = first(move("a", "b", 0, 350, "c"));
+
+    // When
+    FailoverStatus after = merge(before, LATER, move("a", "b", 12_000, null, "a"));
+
+    // Then
+    assertThat(after).isEqualTo(before);
+  }
+
+  @Test
+  void holderThatGotTheAddressBackReportsItsNextMove() {
+    FailoverStatus status =
+        first(
+            move("a", "b", 0, 350, "c"),
+            move("b", "a", 10_000, 0, "c"),
+            move("a", "b", 20_000, null, "a"));
+
+    assertThat(status.total()).isEqualTo(3);
+  }
+
+  @Test
   void outageWithoutChangeOfHolderIsNoFailover() {
     assertThat(first(move("a", "a", 0, 300, "c"))).isNull();
   }
