@@ -68,7 +68,7 @@ public final class FailoverHistory {
       Transition first = move.getFirst();
       int known = indexOf(history, first);
       if (known < 0) {
-        if (tooOld(stored, first) || seenLate(history, move)) {
+        if (tooOld(stored, move) || seenLate(history, move)) {
           continue;
         }
         history.addFirst(entry(move, cause.apply(first)));
@@ -182,11 +182,14 @@ public final class FailoverHistory {
   /**
    * Whether the history may already have dropped this move because it was full. Replicas may still
    * report it, each with a time of its own, and the cut may fall between addresses that moved
-   * together. A move that follows a kept one of its address was not dropped.
+   * together. The old holder's time can be much later. A move that follows a kept one of its
+   * address was not dropped.
    */
-  private static boolean tooOld(List<Failover> history, Transition t) {
+  private static boolean tooOld(List<Failover> history, List<Transition> move) {
+    Transition t = move.getFirst();
     return history.size() >= MAX
-        && !t.at().isAfter(Instant.parse(history.getLast().at()).plus(SAME))
+        && (onlyOldHolderSaw(move)
+            || !t.at().isAfter(Instant.parse(history.getLast().at()).plus(SAME)))
         && history.stream()
             .filter(f -> f.address().equals(t.address().toString()))
             .noneMatch(f -> Instant.parse(f.at()).isBefore(t.at()));
@@ -198,7 +201,7 @@ public final class FailoverHistory {
    */
   private static boolean seenLate(List<Failover> history, List<Transition> move) {
     Transition first = move.getFirst();
-    return move.stream().allMatch(t -> t.observer().equals(t.from()))
+    return onlyOldHolderSaw(move)
         && history.stream()
             .filter(f -> f.address().equals(first.address().toString()))
             .filter(f -> first.observer().equals(f.from()) || first.observer().equals(f.to()))
@@ -206,6 +209,10 @@ public final class FailoverHistory {
             .max(Comparator.comparing(f -> Instant.parse(f.at())))
             .filter(f -> first.observer().equals(f.from()))
             .isPresent();
+  }
+
+  private static boolean onlyOldHolderSaw(List<Transition> move) {
+    return move.stream().allMatch(t -> t.observer().equals(t.from()));
   }
 
   private static boolean near(Instant a, Instant b) {

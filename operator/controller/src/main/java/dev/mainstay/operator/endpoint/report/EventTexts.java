@@ -83,7 +83,13 @@ final class EventTexts {
     Summary known = Summary.of(before);
     Summary next = Summary.of(now);
     List<Item> news = new ArrayList<>();
+    // A move that has settled late is not at the top of the history.
     history(now).stream()
+        .filter(
+            move ->
+                history(before).stream()
+                    .noneMatch(
+                        old -> old.address().equals(move.address()) && old.at().equals(move.at())))
         .limit(Math.max(0, next.failovers() - known.failovers()))
         .map(EventTexts::item)
         .forEach(news::add);
@@ -188,8 +194,8 @@ final class EventTexts {
     return evidence;
   }
 
-  private static List<Failover> history(ControlPlaneEndpointStatus status) {
-    return status.failover() == null || status.failover().history() == null
+  private static List<Failover> history(@Nullable ControlPlaneEndpointStatus status) {
+    return status == null || status.failover() == null || status.failover().history() == null
         ? List.of()
         : status.failover().history();
   }

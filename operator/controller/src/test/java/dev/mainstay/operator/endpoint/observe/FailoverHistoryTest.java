@@ -279,6 +279,29 @@ class FailoverHistoryTest {
   }
 
   @Test
+  void lateSightsStayOutWhenTheirMovesHaveLeftTheHistory() {
+    List<Transition> seen = new ArrayList<>();
+    FailoverStatus status = null;
+    for (int pause = 1; pause <= 6; pause++) {
+      // When
+      Instant at = T0.plusSeconds(60L * pause);
+      String from = "n" + (pause - 1) % 2;
+      String to = "n" + pause % 2;
+      for (int host = 101; host <= 108; host++) {
+        var address = ip("192.0.2." + host);
+        seen.add(new Transition(address, from, to, at.plusMillis(host), 90, 1, "n2"));
+        seen.add(new Transition(address, from, to, at.plusSeconds(12), null, 0, from));
+      }
+      for (int reconcile = 0; reconcile < 3; reconcile++) {
+        status = merge(status, at.plusSeconds(30), seen.toArray(Transition[]::new));
+      }
+
+      // Then
+      assertThat(status.total()).isEqualTo(8L * pause);
+    }
+  }
+
+  @Test
   void outageAfterAPartialFailureIsALowerBound() {
     var cause = new FailoverHistory.Cause(Kind.Failover, PartialFailures.CAUSE);
     var seen = List.of(move("a", "b", 0, 120, "c"));

@@ -59,6 +59,27 @@ class EventTextsTest {
   }
 
   @Test
+  void moveThatSettlesAfterALaterOneGetsItsOwnEvent() {
+    // Given
+    Failover early = failover("192.0.2.100", "2026-01-01T00:00:00Z");
+    Failover late = failover("192.0.2.101", "2026-01-01T00:00:01Z");
+
+    // When
+    List<Item> items =
+        EventTexts.of(
+            status(new FailoverStatus(1L, late, List.of(late), null)),
+            status(new FailoverStatus(2L, late, List.of(late, early), null)));
+
+    // Then
+    assertThat(items).extracting(Item::text).singleElement().asString().contains("192.0.2.100");
+  }
+
+  private static Failover failover(String address, String at) {
+    return new Failover(
+        address, "cp-1", "cp-2", at, 9, "9ms", Kind.Failover, "NodeSilent", null, null);
+  }
+
+  @Test
   void eachMoveGivesOneEventWithItsFigures() {
     // Given
     Failover move =
