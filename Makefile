@@ -108,7 +108,7 @@ bench-services: ## failover, start and cost of Services of type LoadBalancer, be
 bench-leases: ## how long a Deployment waits for a dead node's scheduler or controller manager
 	@bash $(LAB)/prepare.sh && bash $(LAB)/main.sh dev.mainstay.e2e.bench.LeasesBenchMain
 
-bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver; about 50 minutes (ARGS="--settle 30 --measure 60")
+bench-idle: ## CPU and memory of every provider while nothing happens, beside kube-apiserver, and with two intervals of backups; about 75 minutes (ARGS="--settle 30 --measure 60")
 	@bash $(LAB)/prepare.sh peers && bash $(LAB)/main.sh dev.mainstay.e2e.bench.IdleMain $(ARGS)
 
 lab: ## Docker engine, base image, the lab's node image, and the programs that tests use

@@ -28,6 +28,9 @@ public final class IdleMain {
   private static final String NAME = "bench-idle";
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
+  /** Two intervals, in which each follower takes a backup and the leader's node is checked. */
+  private static final Duration BACKUP_CYCLE = Duration.ofMinutes(30);
+
   private final IdleOptions options;
   private final BenchFiles files = new BenchFiles(Checkout.root().resolve("e2e/target/bench"));
   private final KubeadmCluster cluster;
@@ -94,7 +97,10 @@ public final class IdleMain {
   private void measure(String provider, int run, Installation installation) {
     List<IdleRow> rows = measured.computeIfAbsent(provider, _ -> new ArrayList<>());
     rows.addAll(
-        new IdleMeasurement(cluster, options.settle(), options.measure())
+        new IdleMeasurement(
+                cluster,
+                options.settle(),
+                provider.equals(IdleSection.BOTH_RESOURCES) ? BACKUP_CYCLE : options.measure())
             .take(provider, run, installation));
     table = table.with(provider, rows);
     files.write(table);

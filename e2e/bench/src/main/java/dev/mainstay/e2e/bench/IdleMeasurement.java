@@ -47,7 +47,9 @@ record IdleMeasurement(KubeadmCluster cluster, Duration settle, Duration measure
 
   private List<Usage> usage(LabNode node) {
     var reader = new NodeUsage(cluster, node);
-    return Stream.concat(reader.containers().stream(), Stream.of(reader.kubelet())).toList();
+    return Stream.concat(
+            reader.containers().stream(), Stream.of(reader.kubelet(), reader.endedPods()))
+        .toList();
   }
 
   /** Waits without a request to the cluster, because a request would use CPU there. */

@@ -24,7 +24,7 @@ record IdleOptions(Duration settle, Duration measure, List<MeasuredSystem> syste
       """
       IdleMain [--settle SECONDS] [--measure SECONDS] [--runs N] [--systems SYSTEM,...]
         --settle  time between the installation and the measurement, 30 to 9999, by default 300
-        --measure length of the measurement, 30 to 9999, by default 300
+        --measure length of the measurement, 30 to 9999, by default 300. With backups, it is 1800
         --runs    how often each system is installed and measured, 1 to 99, by default 1
         --systems measure only these; e2e/target/bench/idle.json keeps the others. There are
                   %s.

@@ -10,6 +10,21 @@ import java.util.List;
 
 /** Reads the CPU time and memory of the containers on a node, and of its kubelet. */
 public record NodeUsage(KubeadmCluster cluster, LabNode node) {
+  /** Prints nanoseconds. A cgroup keeps the CPU time of its children when they end. */
+  private static final String ENDED_PODS =
+      """
+      root=/sys/fs/cgroup/cpuacct/
+      [ -d $root ] || root=/sys/fs/cgroup/
+      used() { cat $1/cpuacct.usage 2>/dev/null || echo $(($(awk '/^usage_usec/ {print $2}' $1/cpu.stat) * 1000)); }
+      ended=0
+      for class in $(find $root -regextype egrep -type d -regex '.*(besteffort|burstable)(.slice)?' -prune -print); do
+        for pod in $class/*/; do [ ! -d $pod ] || ended=$((ended - $(used $pod))); done
+        ended=$((ended + $(used $class)))
+      done
+      : ${class:?no cgroup of pods}
+      echo $ended
+      """;
+
   public List<Usage> containers() {
     return Usage.containers(
         cluster
@@ -44,6 +59,12 @@ public record NodeUsage(KubeadmCluster cluster, LabNode node) {
         Instant.now(),
         cpuNanos,
         OperatorFigures.rssKiB(read(pid, "status")) * 1024);
+  }
+
+  /** The pods that have ended. In a cluster at rest, these are the backup pods. */
+  Usage endedPods() {
+    String nanos = cluster.exec(node, "bash", "-ec", ENDED_PODS).orThrow("reading the cgroups");
+    return new Usage("backup pods", "", Instant.now(), Long.parseLong(nanos.strip()), 0);
   }
 
   private String read(int pid, String file) {
