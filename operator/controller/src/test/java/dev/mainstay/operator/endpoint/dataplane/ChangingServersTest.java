@@ -40,7 +40,7 @@ class ChangingServersTest extends FakeServersTestBase {
             servers open open open; publish a1 cp-1=1; load_balancer
             expect 'list: a1 | up: 1 | metrics: 1'
             echo "alone: $(chosen)"
-            # On a busy machine, a slow connection may be tried again at an older server.
+            # A connection may go to an older server: HAProxy's check of itself counts for leastconn.
             publish a2 cp-1=1 cp-2=2 cp-4=4
             expect 'list: a2 | up: 1 2 | metrics: 1 2 4'
             echo "joined: $(chosen | grep -o 2), $(connections | wc -l) open"
@@ -50,8 +50,9 @@ class ChangingServersTest extends FakeServersTestBase {
             publish a4 cp-2=2 cp-4=3
             expect 'list: a4 | up: 2 4 | metrics: 1 2 4'
             echo "removed: $(chosen), $(connections | wc -l) open"
+            others=$(connections | grep -v '11:6443$')
             expect 'list: a4 | up: 2 4 | metrics: 2 4'
-            echo "later: $(connections | wc -l) open"
+            echo "later, cut elsewhere or open to cp-1: $(comm -3 <(echo "$others") <(connections) | listed)"
             get 9441 /servers | tail -n 2
             publish a5 cp-1=1 cp-2=2 cp-4=3
             expect 'list: a5 | up: 1 2 4 | metrics: 1 2 4'
@@ -64,7 +65,7 @@ class ChangingServersTest extends FakeServersTestBase {
             "joined: 2, 12 open",
             "moved: 3, 18 open, checked: 200",
             "removed: 2 3, 24 open",
-            "later: 18 open",
+            "later, cut elsewhere or open to cp-1: -",
             "cp-2 192.0.2.12 6443",
             "cp-4 192.0.2.13 6443");
   }
