@@ -4,7 +4,6 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.FailoverStatus;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.operator.status.Timestamps;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -12,28 +11,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Combines the observations that several replicas made of the same move into one entry. Pure. */
+/** Keeps one entry in the status for each of the {@link Moves}. Pure. */
 public final class FailoverHistory {
-  /** Two moves to the same node within this time are one move that two replicas saw. */
-  static final Duration SAME = Duration.ofSeconds(5);
-
-  /** Time that the other replicas have to report a move before its entry is written. */
-  static final Duration SETTLE = Duration.ofSeconds(3);
-
-  /**
-   * If a change of holder is undone within this time, it does not count as a move. Even with the
-   * fastest profile a takeover takes three advertisements of 50 ms each, so no node can lose an
-   * address and win it back so fast. If two nodes have the address, their announcements send a
-   * client to the other node and back.
-   */
-  static final Duration GLANCE = Duration.ofMillis(250);
-
   static final int MAX = 20;
   public static final String NOT_MEASURED = "not measured";
 
@@ -64,7 +48,7 @@ public final class FailoverHistory {
             ? Instant.MIN
             : Instant.parse(previous.since());
     List<Transition> counted = seen.stream().filter(t -> !t.at().isBefore(since)).toList();
-    for (List<Transition> move : moves(counted, now)) {
+    for (List<Transition> move : Moves.settled(counted, now)) {
       Transition first = move.getFirst();
       int known = indexOf(history, first);
       if (known < 0) {
@@ -94,72 +78,10 @@ public final class FailoverHistory {
             .toList();
   }
 
-  /**
-   * Changes of holder. If the same observer saw a change undone at once, both are left out. In a
-   * longer series of such changes the first one is kept if the last one was not undone.
-   */
-  private static List<Transition> withoutGlances(Collection<Transition> seen) {
-    List<List<Transition>> runs = new ArrayList<>();
-    seen.stream()
-        .filter(t -> !Objects.equals(t.from(), t.to()))
-        .distinct()
-        .sorted(
-            Comparator.comparing(Transition::observer)
-                .thenComparing(Transition::address)
-                .thenComparing(Transition::at))
-        .forEach(
-            t -> {
-              if (runs.isEmpty() || !undoes(t, runs.getLast().getLast())) {
-                runs.add(new ArrayList<>());
-              }
-              runs.getLast().add(t);
-            });
-    return runs.stream().filter(run -> run.size() % 2 == 1).map(List::getFirst).toList();
-  }
-
-  private static boolean undoes(Transition t, Transition before) {
-    return t.observer().equals(before.observer())
-        && t.address().equals(before.address())
-        && before.to().equals(t.from())
-        && t.to().equals(before.from())
-        && Duration.between(before.at(), t.end()).compareTo(GLANCE) <= 0;
-  }
-
-  /** Moves that every replica has had time to report, each with all transitions that show it. */
-  private static List<List<Transition>> moves(Collection<Transition> seen, Instant now) {
-    List<List<Transition>> moves = new ArrayList<>();
-    withoutGlances(seen).stream()
-        .sorted(Comparator.comparing(Transition::at))
-        .forEach(
-            t -> {
-              Optional<List<Transition>> same =
-                  moves.stream().filter(m -> sameMove(m.getFirst(), t)).findFirst();
-              same.orElseGet(
-                      () -> {
-                        moves.add(new ArrayList<>());
-                        return moves.getLast();
-                      })
-                  .add(t);
-            });
-    // A move is in the future if the leader's clock is behind the others.
-    moves.removeIf(
-        move ->
-            move.stream()
-                .allMatch(t -> Duration.between(t.end(), now).abs().compareTo(SETTLE) <= 0));
-    return moves;
-  }
-
-  /** Time until {@link #merge} takes the next move that is too new for it now; empty if none is. */
-  public static Optional<Duration> settling(Collection<Transition> seen, Instant now) {
-    return seen.stream()
-        .map(t -> Duration.between(now, t.end().plus(SETTLE)))
-        .filter(left -> !left.isNegative())
-        .min(Comparator.naturalOrder())
-        .map(left -> left.plusMillis(1));
-  }
-
-  private static boolean sameMove(Transition a, Transition b) {
-    return a.address().equals(b.address()) && a.to().equals(b.to()) && near(a.at(), b.at());
+  /** Whether the status has this entry, perhaps with other measurements. */
+  public static boolean contains(@Nullable FailoverStatus status, Failover move) {
+    return entries(status).stream()
+        .anyMatch(old -> old.address().equals(move.address()) && old.at().equals(move.at()));
   }
 
   /** Whether the history has an entry for this move. It has none for interruptions. */
@@ -172,7 +94,7 @@ public final class FailoverHistory {
       Failover f = history.get(i);
       if (f.address().equals(t.address().toString())
           && f.to().equals(t.to())
-          && near(Instant.parse(f.at()), t.at())) {
+          && Moves.near(Instant.parse(f.at()), t.at())) {
         return i;
       }
     }
@@ -189,7 +111,7 @@ public final class FailoverHistory {
     Transition t = move.getFirst();
     return history.size() >= MAX
         && (onlyOldHolderSaw(move)
-            || !t.at().isAfter(Instant.parse(history.getLast().at()).plus(SAME)))
+            || !t.at().isAfter(Instant.parse(history.getLast().at()).plus(Moves.SAME)))
         && history.stream()
             .filter(f -> f.address().equals(t.address().toString()))
             .noneMatch(f -> Instant.parse(f.at()).isBefore(t.at()));
@@ -213,10 +135,6 @@ public final class FailoverHistory {
 
   private static boolean onlyOldHolderSaw(List<Transition> move) {
     return move.stream().allMatch(t -> t.observer().equals(t.from()));
-  }
-
-  private static boolean near(Instant a, Instant b) {
-    return Duration.between(a, b).abs().compareTo(SAME) <= 0;
   }
 
   private static Failover entry(List<Transition> move, Cause cause) {

@@ -7,6 +7,7 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Kind;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Result;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverRequest;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.SwitchoverStatus;
+import dev.mainstay.operator.endpoint.observe.FailoverHistory;
 import dev.mainstay.operator.endpoint.observe.PartialFailures;
 import dev.mainstay.operator.status.ConditionType;
 import dev.mainstay.operator.status.EndpointReason;
@@ -84,12 +85,8 @@ final class EventTexts {
     Summary next = Summary.of(now);
     List<Item> news = new ArrayList<>();
     // A move that has settled late is not at the top of the history.
-    history(now).stream()
-        .filter(
-            move ->
-                history(before).stream()
-                    .noneMatch(
-                        old -> old.address().equals(move.address()) && old.at().equals(move.at())))
+    FailoverHistory.entries(now.failover()).stream()
+        .filter(move -> before == null || !FailoverHistory.contains(before.failover(), move))
         .limit(Math.max(0, next.failovers() - known.failovers()))
         .map(EventTexts::item)
         .forEach(news::add);
@@ -192,12 +189,6 @@ final class EventTexts {
       }
     }
     return evidence;
-  }
-
-  private static List<Failover> history(@Nullable ControlPlaneEndpointStatus status) {
-    return status == null || status.failover() == null || status.failover().history() == null
-        ? List.of()
-        : status.failover().history();
   }
 
   private static long total(@Nullable ControlPlaneEndpointStatus status) {

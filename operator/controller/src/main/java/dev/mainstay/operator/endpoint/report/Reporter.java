@@ -10,6 +10,7 @@ import dev.mainstay.operator.endpoint.facts.PlannedMoves;
 import dev.mainstay.operator.endpoint.facts.Timer;
 import dev.mainstay.operator.endpoint.facts.Withdrawals;
 import dev.mainstay.operator.endpoint.observe.FailoverHistory;
+import dev.mainstay.operator.endpoint.observe.Moves;
 import dev.mainstay.operator.endpoint.observe.Transition;
 import dev.mainstay.operator.endpoint.report.Conditions.Doubts;
 import dev.mainstay.operator.endpoint.rollout.Outcome;
@@ -98,9 +99,7 @@ public final class Reporter {
     Duration pause =
         ClientPorts.pending(facts) ? WHILE_PROBING : Heartbeat.pause(status, facts.now());
     return update.rescheduleAfter(
-        FailoverHistory.settling(moves, facts.now())
-            .filter(left -> left.compareTo(pause) < 0)
-            .orElse(pause));
+        Moves.settling(moves, facts.now()).filter(left -> left.compareTo(pause) < 0).orElse(pause));
   }
 
   private UpdateControl<ControlPlaneEndpoint> update(

@@ -38,14 +38,12 @@ final class WokenClients {
     if (merged == null || moves.isEmpty()) {
       return merged;
     }
-    Set<String> known = new HashSet<>();
-    FailoverHistory.entries(written).forEach(move -> known.add(move.address() + " " + move.at()));
     Set<String> later = new HashSet<>();
     List<Failover> history = new ArrayList<>();
     for (Failover move : moves) {
       boolean newest = later.add(move.address() + " " + move.to());
       boolean open =
-          !known.contains(move.address() + " " + move.at())
+          !FailoverHistory.contains(written, move)
               || now.isBefore(Instant.parse(move.at()).plus(GROWS));
       history.add(newest && open ? counted(move, nodes) : move);
     }

@@ -79,7 +79,7 @@ class FailoverHistoryTest {
   @Test
   void firstEntryHasTheOutageOfAReplicaThatSawTheMoveLater() {
     // Given
-    Instant settledForB = T0.plus(FailoverHistory.SETTLE).plusMillis(1);
+    Instant settledForB = T0.plus(Moves.SETTLE).plusMillis(1);
 
     // When
     FailoverStatus status =
@@ -96,12 +96,12 @@ class FailoverHistoryTest {
     Instant early = T0.plusSeconds(1);
 
     // When
-    Instant settled = early.plus(FailoverHistory.settling(List.of(move), early).orElseThrow());
+    Instant settled = early.plus(Moves.settling(List.of(move), early).orElseThrow());
 
     // Then
     assertThat(merge(null, settled.minusMillis(2), move)).isNull();
     assertThat(merge(null, settled, move)).isNotNull();
-    assertThat(FailoverHistory.settling(List.of(move), settled)).isEmpty();
+    assertThat(Moves.settling(List.of(move), settled)).isEmpty();
   }
 
   /**
