@@ -34,16 +34,15 @@ record BackupCost(Mainstay mainstay, BackupGuide guide, Store store) {
    * outlives its containers by a second or more, so the last reading has all of its time.
    */
   private static final String COUNT =
-      """
-      root=/sys/fs/cgroup/cpuacct/
-      [ -d $root ] || root=/sys/fs/cgroup/
+      NodeUsage.CGROUPS
+          + """
       pods() { find $root -regextype egrep -type d -regex '.*pod[0-9a-f_-]{32,36}(.slice)?' -prune -print 2>/dev/null; }
       rm -f /run/counted
       before=$(pods)
       until [ -e /run/counted ]; do
         for pod in $(pods); do
           [[ $before != *$pod* ]] || continue
-          if read -r used <$pod/cpuacct.usage; then echo $pod $((used / 1000)); elif read -r _ used <$pod/cpu.stat; then echo $pod $used; fi
+          if cpu $pod; then echo $pod $micros; fi
         done 2>/dev/null
         sleep 0.4
       done >/run/cpu 2>&1 </dev/null &

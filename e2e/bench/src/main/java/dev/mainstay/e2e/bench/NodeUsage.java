@@ -10,20 +10,27 @@ import java.util.List;
 
 /** Reads the CPU time and memory of the containers on a node, and of its kubelet. */
 public record NodeUsage(KubeadmCluster cluster, LabNode node) {
-  /** Prints nanoseconds. A cgroup keeps the CPU time of its children when they end. */
-  private static final String ENDED_PODS =
+  /** For bash, with cgroup v1 or v2: {@code cpu FOLDER} sets {@code micros}, and forks nothing. */
+  static final String CGROUPS =
       """
       root=/sys/fs/cgroup/cpuacct/
       [ -d $root ] || root=/sys/fs/cgroup/
-      used() { cat $1/cpuacct.usage 2>/dev/null || echo $(($(awk '/^usage_usec/ {print $2}' $1/cpu.stat) * 1000)); }
-      ended=0
-      for class in $(find $root -regextype egrep -type d -regex '.*(besteffort|burstable)(.slice)?' -prune -print); do
-        for pod in $class/*/; do [ ! -d $pod ] || ended=$((ended - $(used $pod))); done
-        ended=$((ended + $(used $class)))
-      done
-      : ${class:?no cgroup of pods}
-      echo $ended
+      cpu() { if read -r micros <$1/cpuacct.usage; then micros=$((micros / 1000)); else read -r _ micros <$1/cpu.stat; fi; } 2>/dev/null
       """;
+
+  /** Prints nanoseconds. A cgroup keeps the CPU time of its children when they end. */
+  private static final String ENDED_PODS =
+      CGROUPS
+          + """
+          ended=0
+          for class in $(find $root -regextype egrep -type d -regex '.*(besteffort|burstable)(.slice)?' -prune -print); do
+            for pod in $class/*/; do if cpu $pod; then ended=$((ended - micros)); fi; done
+            cpu $class
+            ended=$((ended + micros))
+          done
+          : ${class:?no cgroup of pods}
+          echo $((ended * 1000))
+          """;
 
   public List<Usage> containers() {
     return Usage.containers(
