@@ -6,7 +6,7 @@
 
   <groupId>dev.mainstay</groupId>
   <artifactId>mainstay</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Mainstay</name>
   <description>Keeps a self-managed Kubernetes control plane reachable, and says how many failures it still survives.</description>

@@ -2,8 +2,8 @@ apiVersion: v2
 name: mainstay
 description: Keeps a self-managed Kubernetes control plane reachable, and reports how many more failures it tolerates.
 type: application
-version: 0.6.0
-appVersion: "0.6.0"
+version: 0.7.0
+appVersion: "0.7.0"
 # ip() and cidr() in the CRDs' rules exist since 1.31.
 kubeVersion: ">=1.31.0-0"
 keywords:

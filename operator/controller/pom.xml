@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.mainstay</groupId>
     <artifactId>mainstay</artifactId>
-    <version>0.6.0</version>
+    <version>0.7.0</version>
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>mainstay-operator</artifactId>
