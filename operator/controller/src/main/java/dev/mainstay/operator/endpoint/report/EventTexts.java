@@ -156,7 +156,7 @@ final class EventTexts {
   private static Item item(Failover f) {
     String outage =
         f.outageMillis() == null
-            ? "not measured, no replica on a third node was watching"
+            ? "not measured, as a third node had no replica or lacked CPU"
             : f.outageMillis() + " ms for new connections";
     return new Item(
         f.kind() == Kind.Switchover,

@@ -109,6 +109,30 @@ class EventTextsTest {
     assertThat(again).isEmpty();
   }
 
+  @Test
+  void outageThatWasNotMeasuredNamesBothCauses() {
+    // Given a third replica that saw the move, but was too late to time it
+    Failover move =
+        new Failover(
+            "192.0.2.100",
+            "cp-1",
+            "cp-2",
+            "2026-01-01T00:00:00Z",
+            null,
+            null,
+            Kind.Failover,
+            "NodeSilent",
+            List.of("cp-3"),
+            null);
+
+    // When
+    List<Item> news =
+        EventTexts.of(status(null), status(new FailoverStatus(1L, move, List.of(move), null)));
+
+    // Then
+    assertThat(news.getFirst().text()).endsWith("a third node had no replica or lacked CPU.");
+  }
+
   private static Condition condition(String type, String status) {
     return new Condition(type, status, "Reason", "text", 1L, "2026-01-01T00:00:00Z");
   }
