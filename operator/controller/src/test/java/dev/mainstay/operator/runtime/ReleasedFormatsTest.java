@@ -42,6 +42,7 @@ class ReleasedFormatsTest {
     return Stream.of(
         new Sample("objects/status-with-permit.json", "", EtcdTopologyStatus.class),
         new Sample("objects/status-with-repairs.json", "", EtcdTopologyStatus.class),
+        new Sample("objects/status-with-restore.json", "", EtcdTopologyStatus.class),
         new Sample("objects/backups-with-problem.json", "", BackupStatus.class),
         new Sample("objects/endpoint-status.json", "", ControlPlaneEndpointStatus.class),
         new Sample("objects/status-with-warning.json", "", ControlPlaneEndpointStatus.class),

@@ -5,6 +5,9 @@ import static dev.mainstay.operator.etcd.quorum.SimulatedEtcd.Fate.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.mainstay.api.v1alpha1.RestoreStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -27,6 +30,26 @@ public class RestoreRecordTest {
       """;
 
   private final SimulatedEtcd sim = SimulatedEtcd.of(UP).become(UP);
+
+  @Test
+  void releasedRecordOpensWhole() throws IOException {
+    // Given
+    String text = Files.readString(Path.of("../golden/released/formats/objects/restore.record"));
+
+    // When
+    RestoreStatus read = RestoreRecord.parse(text, 0x943c38b0fd145caeL);
+
+    // Then
+    assertThat(read)
+        .extracting(
+            RestoreStatus::time,
+            RestoreStatus::node,
+            RestoreStatus::backup,
+            RestoreStatus::backupTime)
+        .containsExactly(
+            "2027-01-09T14:24:30Z", "cp-3", "etcd-20270109T142250Z-cp-2", "2027-01-09T14:22:50Z");
+    assertThat(read.awaitedNodes()).containsExactlyInAnyOrder("cp-1", "cp-2");
+  }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
