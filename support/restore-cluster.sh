@@ -18,7 +18,7 @@ Usage: bash $0 [OPTION]... NODE...
 Name all control-plane nodes as ssh knows them, such as cp-1 or admin@192.0.2.11. The script shows
 their backups, proposes the recovery that loses least, and asks once before it changes anything.
 
-  --backup NAME    Restore this backup. Needed while etcd has a quorum.
+  --backup NAME    Restore this backup, named as in the table or the bucket. Needed while etcd has a quorum.
   --rebuild NODE   Create a new cluster from this node's data.
   --gone NODE      This node is switched off, and stays off until it can rejoin. Can be repeated.
   --again TIME     Repeat the restore of that time, and lose what was written since.
@@ -56,7 +56,7 @@ read_options() {
       --backup | --rebuild | --gone | --again | --script | --rsh | -e)
         [[ -n $2 && $2 != -* ]] || fail "$1 needs a value." "See: bash $0 --help"
         case $1 in
-          --backup) named=${2##*/} && named=${named%.db} ;;
+          --backup) named=${2##*/} && named=${named%.db} && named=${named%_*.????????} ;;
           --rebuild) rebuild=${2#*@} ;;
           --gone) gone="$gone ${2#*@}" ;;
           --again) again=$2 ;;
@@ -184,7 +184,8 @@ ask_nodes() {
         fail "$script on ${nodes[i]} is from another version of Mainstay than this script." \
           "Copy it from a node that has the right one, or use the commands for single nodes: docs/recovery.md#restore-from-a-node"
       [[ -n $(fact "$i" facts) ]] || remedy="Each node needs a login without a password prompt, root or sudo without one, and $script.
-If a node is lost, make sure that it is switched off, and add: --gone NODE"
+If a node is lost, make sure that it is switched off, and add: --gone NODE
+If it has lost that folder, fetch a backup there: docs/recovery.md#fetch-a-backup-from-the-bucket"
       if is "$i" busy; then
         busy="$busy $i"
       elif ! is "$i" complete && [[ -z $errors ]]; then

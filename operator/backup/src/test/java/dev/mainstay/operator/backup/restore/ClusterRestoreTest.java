@@ -55,6 +55,7 @@ class ClusterRestoreTest {
           60 60 60s  |                | Start cp-3 again
           60 60 60   |                | etcd has a quorum, so the script proposes no restore
           60 60 60   | --backup=other | none of these nodes has the backup other
+          60 60 60   | --backup=etcd-20261227T093000Z-cp-2_3789eac6290fe1ed.b2a4076c | Restore etcd-20261227T093000Z-cp-2 on cp-2
           60s 60 60  | --rebuild cp-1 | there is nothing to rebuild
           60 60 60-  |                | No route to host
           60 60 60   | --gone cp-3 --backup etcd-20261227T093000Z-cp-2 | another member still answers: cp-3
