@@ -213,13 +213,13 @@ public final class FaultTolerance implements AddressSurvival {
       return new ConditionResult(
           ConditionStatus.FALSE,
           EndpointReason.NO_NODE_TO_SPARE,
-          "%s; a failure of %s cannot be tolerated now%s."
+          "%s; a failure of %s cannot be tolerated now: %s."
               .formatted(
                   counts,
                   needed.get(),
                   canBeHeld(addresses, without(needed.get(), reports))
-                      ? ": no node that could take over reaches two API servers"
-                      : ""));
+                      ? "no node that could take over reaches two API servers"
+                      : "no other node is ready to take over"));
     }
     if (!keepsQuorum(reports.size(), facts.nodes().size())) {
       return new ConditionResult(

@@ -145,7 +145,7 @@ class StatusFactoryTest {
     assertThat(condition(status, "FaultTolerant").message())
         .isEqualTo(
             "1 of 3 nodes can hold the address and 3 of 3 API servers answer; a failure"
-                + " of cp-1 cannot be tolerated now.");
+                + " of cp-1 cannot be tolerated now: no other node is ready to take over.");
   }
 
   /**
