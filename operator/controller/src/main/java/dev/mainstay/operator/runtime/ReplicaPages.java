@@ -96,7 +96,7 @@ record ReplicaPages(
     return open == null
         ? List.of()
         : Stream.of(
-                ResourceWarning.notReady(open.informers().endpoints()),
+                ResourceWarning.ofConditions(open.informers().endpoints()),
                 ResourceWarning.all(
                     open.informers().endpoints(),
                     open.informers().topologies(),

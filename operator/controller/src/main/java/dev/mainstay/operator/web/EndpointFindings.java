@@ -61,6 +61,11 @@ final class EndpointFindings {
           "The API server on %s is down.".formatted(name),
           "Read the log of the API server on %s.".formatted(name));
     }
+    if (node.apiServer().mark() == Mark.WARNING) {
+      return warning(
+          "The API server on %s runs, but not every node reaches it.".formatted(name),
+          "Check that the network and the firewalls let the control-plane nodes reach each other's API server.");
+    }
     return List.of(node.role().mark(), node.loadBalancers().mark()).contains(Mark.BAD)
         ? warning(
             name + " is not fully ready for the virtual IP.",

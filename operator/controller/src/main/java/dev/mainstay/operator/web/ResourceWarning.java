@@ -7,6 +7,8 @@ import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus;
 import dev.mainstay.api.v1alpha1.EtcdTopology;
 import dev.mainstay.api.v1alpha1.EtcdTopologyStatus;
 import dev.mainstay.api.v1alpha1.Warning;
+import dev.mainstay.operator.status.ConditionType;
+import dev.mainstay.operator.status.EndpointReason;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Collection;
 import java.util.List;
@@ -16,6 +18,27 @@ import org.jspecify.annotations.Nullable;
 
 /** An entry of {@code status.warnings} with its resource, for the metric and the status page. */
 public record ResourceWarning(String kind, String name, Warning warning) {
+  /** A second endpoint, which the cluster does not use, is well too. */
+  private static final List<String> MUST_HOLD =
+      Stream.of(
+              ConditionType.READY,
+              ConditionType.FAULT_TOLERANT,
+              ConditionType.BACKENDS_HEALTHY,
+              ConditionType.TOKENS_ACCEPTED,
+              ConditionType.COLD_START_SAFE,
+              ConditionType.CERTIFICATE_COVERS_ENDPOINT)
+          .map(ConditionType::text)
+          .toList();
+
+  /** The page has these from its own probes, which also work without the API. */
+  private static final List<String> PROBED =
+      Stream.of(
+              EndpointReason.NO_NODE_TO_SPARE,
+              EndpointReason.SOME_DO_NOT_ANSWER,
+              EndpointReason.NONE_ANSWERS)
+          .map(EndpointReason::text)
+          .toList();
+
   public static List<ResourceWarning> all(
       Collection<ControlPlaneEndpoint> endpoints,
       Collection<EtcdTopology> topologies,
@@ -28,15 +51,17 @@ public record ResourceWarning(String kind, String name, Warning warning) {
         .toList();
   }
 
-  /** The reason of each endpoint that is not Ready. The probes do not see every such reason. */
-  public static List<ResourceWarning> notReady(Collection<ControlPlaneEndpoint> endpoints) {
+  /** The faults in the endpoints' conditions that the page's probes may not see. */
+  public static List<ResourceWarning> ofConditions(Collection<ControlPlaneEndpoint> endpoints) {
     return of(
             endpoints,
             status ->
                 Stream.ofNullable(status.conditions())
                     .flatMap(List::stream)
-                    .filter(c -> c.type().equals("Ready") && c.status().equals("False"))
+                    .filter(c -> MUST_HOLD.contains(c.type()) && c.status().equals("False"))
+                    .filter(c -> c.type().equals("Ready") || !PROBED.contains(c.reason()))
                     .map(c -> new Warning(c.reason(), "", c.message()))
+                    .distinct()
                     .toList())
         .toList();
   }

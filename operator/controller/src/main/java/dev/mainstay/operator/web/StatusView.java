@@ -254,18 +254,23 @@ public record StatusView(
 
   /** According to the node that reaches most API servers. Only selected nodes are checked. */
   private static Fact apiServer(String name, List<EndpointReport> endpoints) {
-    return endpoints.stream()
-        .filter(e -> e.nodes().stream().anyMatch(node -> node.name().equals(name)))
-        .flatMap(e -> e.nodes().stream())
-        .flatMap(node -> Stream.ofNullable(node.report()))
-        .filter(report -> report.backendsUp() > 0 || !report.backendsDown().isEmpty())
-        .max(Comparator.comparingInt(NodeReport::backendsUp))
-        .map(
-            report ->
-                report.backendsDown().contains(name)
-                    ? new Fact("down", Mark.BAD)
-                    : new Fact("up", Mark.GOOD))
-        .orElse(Fact.UNKNOWN);
+    List<NodeReport> reports =
+        endpoints.stream()
+            .filter(e -> e.nodes().stream().anyMatch(node -> node.name().equals(name)))
+            .flatMap(e -> e.nodes().stream())
+            .flatMap(node -> Stream.ofNullable(node.report()))
+            .filter(report -> report.backendsUp() > 0 || !report.backendsDown().isEmpty())
+            .sorted(Comparator.comparingInt(NodeReport::backendsUp).reversed())
+            .toList();
+    if (reports.isEmpty()) {
+      return Fact.UNKNOWN;
+    }
+    if (!reports.getFirst().backendsDown().contains(name)) {
+      return new Fact("up", Mark.GOOD);
+    }
+    return reports.stream().allMatch(report -> report.backendsDown().contains(name))
+        ? new Fact("down", Mark.BAD)
+        : new Fact("not reached by all", Mark.WARNING);
   }
 
   private static Fact member(MemberStatus member) {

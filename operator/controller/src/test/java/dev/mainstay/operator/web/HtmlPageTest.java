@@ -185,6 +185,32 @@ class HtmlPageTest {
   }
 
   @Test
+  void apiServerThatOnlyItsOwnNodeReachesIsNotCalledDown() {
+    // Given
+    var observations = new TreeMap<String, NodeObservation>();
+    List<String> names = List.of("cp-1", "cp-2", "cp-3");
+    for (String node : names) {
+      var others = names.stream().filter(other -> !other.equals(node)).toList();
+      var balancer = new LoadBalancer(true, 1, "", true, Map.of(), others);
+      var report = EndpointSamples.report(node, Map.of("a", balancer));
+      observations.put(node, new NodeObservation(node, report, NOW, 0));
+    }
+    var endpoint =
+        EndpointReport.of(
+            "main", new EndpointView(Map.of(), observations, List.of()), List.of(), NOW);
+
+    // When
+    StatusView view =
+        StatusView.of(PageSamples.of(List.of(endpoint), List.of(), PoolPage.EMPTY, NOW));
+
+    // Then
+    assertThat(view.headline().text())
+        .contains("The API server on cp-2 runs, but not every node reaches it.")
+        .containsOnlyOnce("firewalls")
+        .doesNotContain("is down");
+  }
+
+  @Test
   void memberIsNotKnownWithoutMemberList() throws IOException {
     // Given
     var seen = EndpointSamples.view(new NodeObservation("cp-2", report("cp-2", true), NOW, 0));
