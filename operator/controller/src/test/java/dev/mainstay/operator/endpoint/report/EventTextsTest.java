@@ -82,19 +82,7 @@ class EventTextsTest {
   @Test
   void eachMoveGivesOneEventWithItsFigures() {
     // Given
-    Failover move =
-        new Failover(
-            "192.0.2.100",
-            "cp-1",
-            "cp-2",
-            "2026-01-01T00:00:00Z",
-            316,
-            "316ms",
-            Kind.Failover,
-            "NodeSilent",
-            List.of("cp-3"),
-            17);
-    ControlPlaneEndpointStatus moved = status(new FailoverStatus(1L, move, List.of(move), null));
+    ControlPlaneEndpointStatus moved = moved(316, 17);
 
     // When
     List<Item> first = EventTexts.of(status(null), moved);
@@ -112,25 +100,29 @@ class EventTextsTest {
   @Test
   void outageThatWasNotMeasuredNamesBothCauses() {
     // Given a third replica that saw the move, but was too late to time it
-    Failover move =
+    ControlPlaneEndpointStatus moved = moved(null, null);
+
+    // When
+    List<Item> news = EventTexts.of(status(null), moved);
+
+    // Then
+    assertThat(news.getFirst().text()).endsWith("a third node had no replica or lacked CPU.");
+  }
+
+  private static ControlPlaneEndpointStatus moved(Integer outageMillis, Integer wokenClients) {
+    var move =
         new Failover(
             "192.0.2.100",
             "cp-1",
             "cp-2",
             "2026-01-01T00:00:00Z",
-            null,
-            null,
+            outageMillis,
+            outageMillis == null ? "not measured" : outageMillis + "ms",
             Kind.Failover,
             "NodeSilent",
             List.of("cp-3"),
-            null);
-
-    // When
-    List<Item> news =
-        EventTexts.of(status(null), status(new FailoverStatus(1L, move, List.of(move), null)));
-
-    // Then
-    assertThat(news.getFirst().text()).endsWith("a third node had no replica or lacked CPU.");
+            wokenClients);
+    return status(new FailoverStatus(1L, move, List.of(move), null));
   }
 
   private static Condition condition(String type, String status) {
