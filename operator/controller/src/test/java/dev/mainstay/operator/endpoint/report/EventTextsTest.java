@@ -74,6 +74,22 @@ class EventTextsTest {
     assertThat(items).extracting(Item::text).singleElement().asString().contains("192.0.2.100");
   }
 
+  @Test
+  void secondMoveOfAnAddressGivesAnEvent() {
+    // Given
+    Failover first = failover("192.0.2.100", "2026-01-01T00:00:00Z");
+    Failover second = failover("192.0.2.100", "2026-01-01T00:01:00Z");
+
+    // When
+    List<Item> news =
+        EventTexts.of(
+            status(new FailoverStatus(1L, first, List.of(first), null)),
+            status(new FailoverStatus(2L, second, List.of(second, first), null)));
+
+    // Then
+    assertThat(news).singleElement().extracting(Item::text).asString().contains("192.0.2.100");
+  }
+
   private static Failover failover(String address, String at) {
     return new Failover(
         address, "cp-1", "cp-2", at, 9, "9ms", Kind.Failover, "NodeSilent", null, null);
