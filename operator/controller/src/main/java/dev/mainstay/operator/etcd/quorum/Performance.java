@@ -3,6 +3,7 @@ package dev.mainstay.operator.etcd.quorum;
 import dev.mainstay.operator.etcd.client.Histogram;
 import dev.mainstay.operator.etcd.client.Latency;
 import dev.mainstay.operator.etcd.client.MemberMetrics;
+import dev.mainstay.operator.etcd.client.MemberMetrics.Traffic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How fast the disks and the network of the members are, according to their own metrics. The
@@ -44,8 +46,10 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
    * The last page of one member, and the results of all pages.
    *
    * @param paces empty after the first page
+   * @param earlier the traffic on the page before {@code last}; null after the first page
    */
-  public record Measured(MemberMetrics last, Instant at, Map<Latency, Pace> paces) {
+  public record Measured(
+      MemberMetrics last, Instant at, Map<Latency, Pace> paces, @Nullable Traffic earlier) {
     public Measured {
       paces = Map.copyOf(paces);
     }
@@ -67,7 +71,7 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
                           : pace.afterWrites(added, limit));
                 }
               });
-      return new Measured(page, now, next);
+      return new Measured(page, now, next, last.traffic());
     }
   }
 
@@ -82,7 +86,9 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
       members.compute(
           page.memberId(),
           (id, known) ->
-              known == null ? new Measured(page, now, Map.of()) : known.next(page, answering, now));
+              known == null
+                  ? new Measured(page, now, Map.of(), null)
+                  : known.next(page, answering, now));
     }
     members.values().removeIf(m -> MemberTrack.heldFor(m.at(), now, Rules.MEASUREMENT_STALE));
     return new Performance(members, Map.of());
@@ -95,7 +101,21 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
 
   /** Whether any member says that it is connected with this one. */
   public boolean connected(long member) {
-    return members.values().stream().anyMatch(m -> m.last().activePeers().contains(member));
+    return members.values().stream().anyMatch(m -> connected(m.last(), member));
+  }
+
+  /**
+   * Whether this page, the last measured one or a newer one, shows a connection with the peer.
+   *
+   * <p>A member that has joined a cluster counts a peer twice, and takes only one of them back when
+   * the peer is lost (rafthttp/remote.go). Until it restarts, it calls that peer active. So a peer
+   * with which it has exchanged no byte for a whole measurement is not connected.
+   */
+  public boolean connected(MemberMetrics page, long peer) {
+    Measured measured = members.get(page.memberId());
+    Traffic earlier = measured == null ? null : measured.earlier();
+    return page.activePeers().contains(peer)
+        && (earlier == null || page.traffic().differs(earlier, peer));
   }
 
   public boolean measured(long member) {

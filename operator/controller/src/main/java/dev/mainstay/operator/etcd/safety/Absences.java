@@ -118,7 +118,7 @@ public record Absences(
 
   private boolean hears(MemberMetrics page, long peer) {
     Map<Long, Long> now = page.traffic().received();
-    // An older replica that passes a page on leaves the counters out.
+    // A page without counters proves no silence.
     return now.isEmpty()
         ? page.activePeers().contains(peer)
         : !Objects.equals(

@@ -106,6 +106,21 @@ class DrainPlannerTest {
             c -> c.drain("cp-2", "cp-3").pass(10).member("cp-3", Fate.HIDDEN).pass(60),
             "cp-2 Released; [cp-2]; [cp-3 PermitTaken]"),
         row(
+            "a member that is active without traffic is broken",
+            3,
+            c -> c.keepThirdActive().switchOff("cp-3").pass(120).drain("cp-2", "cp-3").pass(6),
+            "free; [cp-3]; [cp-2 ToleranceExhausted]"),
+        row(
+            "a member that is active with traffic is not broken",
+            3,
+            c ->
+                c.keepThirdActive()
+                    .drain("cp-2", "cp-3")
+                    .pass(10)
+                    .member("cp-3", Fate.HIDDEN)
+                    .pass(120),
+            "cp-2 Released; [cp-2]; [cp-3 PermitTaken]"),
+        row(
             "a second node dies during the drain",
             3,
             c -> c.drain("cp-2").pass(6).switchOff("cp-3").pass(4),

@@ -178,6 +178,12 @@ final class DrainedCluster implements DrainClient, NodeTraffic, EventRecorder {
     return member(node, Fate.DOWN);
   }
 
+  /** The others call the member of cp-3 active, whatever happens to it. */
+  DrainedCluster keepThirdActive() {
+    sim.links.keepActive(2);
+    return this;
+  }
+
   DrainedCluster boot(String node) {
     nodes.compute(node, (_, n) -> new NodeState(n.uid(), n.bootId() + "+", n.cordoned(), true));
     return member(node, Fate.UP);

@@ -210,6 +210,7 @@ public final class SimulatedEtcd {
             .filter(i -> takesPart(fates.get(i)) || fates.get(i) == Fate.LEARNER)
             .boxed()
             .toList();
+    var pages = disks.addTo(links.pages(now, connected));
     return new Round(
         now,
         nodes,
@@ -217,7 +218,7 @@ public final class SimulatedEtcd {
         answers,
         zonesByHost(),
         credentialProblem,
-        performance.with(disks.addTo(links.pages(now, connected))),
+        links.measure(performance, now).with(pages),
         List.of(),
         backupRuns,
         restoreRecord,

@@ -31,6 +31,25 @@ public final class SimulatedLinks {
   private final Map<Long, Reading> pages = new HashMap<>();
   private final Map<List<Integer>, Long> queued = new HashMap<>();
   private long millis;
+  private Set<Long> alwaysActive = Set.of();
+  private Performance measured = Performance.NONE;
+  private Instant nextMeasurement = Instant.MIN;
+
+  /** All call this member active for ever, as etcd does if it has joined after that member. */
+  public void keepActive(int member) {
+    alwaysActive = Set.of(member + 1L);
+  }
+
+  /** After {@link #keepActive}, measurements of the simulated pages replace the {@code given}. */
+  Performance measure(Performance given, Instant now) {
+    if (!now.isBefore(nextMeasurement)) {
+      nextMeasurement = now.plusSeconds(Pages.INTERVAL);
+      measured =
+          Performance.next(
+              measured, pages.values().stream().map(Reading::page).toList(), Set.of(), now);
+    }
+    return alwaysActive.isEmpty() ? given : measured;
+  }
 
   /** Both members notice at once that they are not connected. */
   public SimulatedLinks refuse(int a, int b) {
@@ -92,7 +111,9 @@ public final class SimulatedLinks {
         }
       }
       var traffic = new Traffic(sent, Map.of(), received.getOrDefault(member, 0L));
-      var page = new MemberMetrics(member + 1, Map.of(), 0, sent.keySet(), traffic);
+      Set<Long> active = new HashSet<>(sent.keySet());
+      active.addAll(alwaysActive);
+      var page = new MemberMetrics(member + 1, Map.of(), 0, active, traffic);
       pages.merge(
           member + 1L,
           new Reading(page, now),

@@ -6,6 +6,7 @@ import dev.mainstay.api.v1alpha1.PlannedAction;
 import dev.mainstay.api.v1alpha1.PlannedAction.ActionType;
 import dev.mainstay.api.v1alpha1.PlannedAction.Blocker;
 import dev.mainstay.api.v1alpha1.PlannedAction.Gate;
+import dev.mainstay.operator.etcd.client.Failure;
 import dev.mainstay.operator.etcd.client.MemberStatus.Space;
 import dev.mainstay.operator.etcd.repair.SimulatedRounds.Fate;
 import dev.mainstay.operator.status.Layout;
@@ -43,6 +44,23 @@ class RecommenderTest {
     assertThat(action.since()).isEqualTo("2026-11-21T10:00:15Z");
     assertThat(action.blockedBy()).isNull();
     assertThat(action.command()).isEqualTo(IN_CP_1 + "member remove 0000000000000004");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DOWN, true", "UP, false"})
+  void trafficDecidesWhenTheOthersCallTheOrphanActiveForEver(Fate fate, boolean removed) {
+    // Given
+    cluster = orphan();
+    cluster.parts.forEach(part -> part.joined = true);
+    cluster.part(4).fate = fate;
+    cluster.part(4).hidden = Failure.TIMEOUT;
+
+    // When
+    List<PlannedAction> plan = cluster.minutes(20).plan();
+
+    // Then
+    assertThat(plan.stream().filter(action -> action.command() != null).map(PlannedAction::type))
+        .isEqualTo(removed ? List.of(ActionType.RemoveOrphan) : List.of());
   }
 
   /** Each case triggers one gate. Some also trigger others, which is correct. */

@@ -74,7 +74,11 @@ public final class SimulatedRounds {
     public long index = 1_000_000;
     public Space space = new Space(50L << 20, 50L << 20, 2L << 30);
 
+    /** Whether it calls every peer active for ever, as etcd does after it has joined a cluster. */
+    public boolean joined;
+
     private long bytesSent;
+    private @Nullable MemberMetrics page;
 
     Part(Fate fate) {
       this.fate = fate;
@@ -209,6 +213,7 @@ public final class SimulatedRounds {
   /** Every member that runs is connected with all others that run. */
   private Performance pages() {
     List<MemberMetrics> pages = new ArrayList<>();
+    List<MemberMetrics> measured = new ArrayList<>();
     List<Integer> running =
         IntStream.rangeClosed(1, parts.size()).filter(i -> part(i).runs()).boxed().toList();
     running.forEach(i -> part(i).bytesSent++);
@@ -223,11 +228,20 @@ public final class SimulatedRounds {
             received.keySet().stream()
                 .filter(j -> peersStayActive || running.contains(j.intValue()))
                 .collect(Collectors.toSet());
-        var traffic = new Traffic(Map.of(), counters ? received : Map.of(), 0);
-        pages.add(new MemberMetrics(i, Map.of(), part(i).measuredQuota, peers, traffic));
+        Map<Long, Long> sent =
+            peers.stream().collect(Collectors.toMap(j -> j, _ -> part(i).bytesSent));
+        var traffic = new Traffic(sent, counters ? received : Map.of(), 0);
+        Set<Long> active = part(i).joined ? received.keySet() : peers;
+        var page = new MemberMetrics(i, Map.of(), part(i).measuredQuota, active, traffic);
+        pages.add(page);
+        if (part(i).page != null) {
+          measured.add(part(i).page);
+        }
+        measured.add(page);
+        part(i).page = page;
       }
     }
-    return Performance.next(Performance.NONE, pages, Set.of(), now)
+    return Performance.next(Performance.NONE, measured, Set.of(), now)
         .with(
             disks.addTo(
                 pages.stream()
