@@ -230,7 +230,8 @@ public final class SimulatedRounds {
                 .collect(Collectors.toSet());
         Map<Long, Long> sent =
             peers.stream().collect(Collectors.toMap(j -> j, _ -> part(i).bytesSent));
-        var traffic = new Traffic(sent, counters ? received : Map.of(), 0);
+        long heartbeats = received.size() * part(i).bytesSent;
+        var traffic = new Traffic(sent, counters ? received : Map.of(), heartbeats);
         Set<Long> active = part(i).joined ? received.keySet() : peers;
         var page = new MemberMetrics(i, Map.of(), part(i).measuredQuota, active, traffic);
         pages.add(page);
