@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @RequiresDocker
 @Tag("whole")
 class EtcdOrphanE2E {
-  /** The 15 minutes begin when etcd gives up its connections to the member, which takes minutes. */
+  /** The 15 minutes begin after a whole measurement in which the member has sent nothing. */
   private static final Duration ORPHANED = Duration.ofMinutes(25);
 
   private static final String REMOVE = "/plannedActions/0";

@@ -1,7 +1,6 @@
 package dev.mainstay.operator.etcd.client;
 
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -49,12 +48,6 @@ public record MemberMetrics(
     public Traffic {
       sent = Map.copyOf(sent);
       received = Map.copyOf(received);
-    }
-
-    /** Whether the counters for this peer differ, in either direction. */
-    public boolean differs(Traffic other, long peer) {
-      return !Objects.equals(sent.get(peer), other.sent.get(peer))
-          || !Objects.equals(received.get(peer), other.received.get(peer));
     }
   }
 }

@@ -87,7 +87,9 @@ record MemberTrack(
   private static @Nullable Instant homelessSince(
       @Nullable MemberTrack before, MemberResult now, Assessment seen, Instant time) {
     Instant earlier = before == null ? null : before.homelessSince;
-    if (now.node() != null || now.good() || seen.performance().connected(now.member().id())) {
+    if (now.node() != null
+        || now.good()
+        || seen.performance().connected(now.member().id(), seen.leaderId())) {
       return null;
     }
     // An empty or old list of nodes does not prove that a node is gone.

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -99,23 +100,32 @@ public record Performance(Map<Long, Measured> members, Map<Long, Reading> recent
     return Optional.ofNullable(members.get(member)).map(Measured::last);
   }
 
-  /** Whether any member says that it is connected with this one. */
-  public boolean connected(long member) {
-    return members.values().stream().anyMatch(m -> connected(m.last(), member));
+  /** Whether the last measured pages show that any member is connected with this one. */
+  public boolean connected(long member, long leader) {
+    return members.values().stream().anyMatch(m -> connected(m.last(), member, leader));
   }
 
   /**
    * Whether this page, the last measured one or a newer one, shows a connection with the peer.
    *
    * <p>A member that has joined a cluster counts a peer twice, and takes only one of them back when
-   * the peer is lost (rafthttp/remote.go). Until it restarts, it calls that peer active. So a peer
-   * with which it has exchanged no byte for a whole measurement is not connected.
+   * the peer is lost (rafthttp/remote.go). Until it restarts, it calls that peer active. So an
+   * active peer must also have sent something since the measurement before the last. Only the
+   * leader is sure to hear from a member that works, so this holds only while its page is read.
    */
-  public boolean connected(MemberMetrics page, long peer) {
-    Measured measured = members.get(page.memberId());
-    Traffic earlier = measured == null ? null : measured.earlier();
-    return page.activePeers().contains(peer)
-        && (earlier == null || page.traffic().differs(earlier, peer));
+  public boolean connected(MemberMetrics page, long peer, long leader) {
+    Traffic earlier = earlier(page.memberId());
+    boolean silent =
+        recent.containsKey(leader)
+            && earlier(leader) != null
+            && earlier != null
+            && Objects.equals(earlier.received().get(peer), page.traffic().received().get(peer));
+    return page.activePeers().contains(peer) && !silent;
+  }
+
+  private @Nullable Traffic earlier(long member) {
+    Measured measured = members.get(member);
+    return measured == null ? null : measured.earlier();
   }
 
   public boolean measured(long member) {

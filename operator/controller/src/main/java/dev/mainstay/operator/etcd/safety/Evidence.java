@@ -65,7 +65,10 @@ record Evidence(
     Collection<Performance.Reading> pages = seen.performance().recent().values();
     return !pages.isEmpty()
         && pages.stream()
-            .noneMatch(peer -> seen.performance().connected(peer.page(), member.member().id()));
+            .noneMatch(
+                peer ->
+                    seen.performance()
+                        .connected(peer.page(), member.member().id(), seen.leaderId()));
   }
 
   /** Every member lists all alarms in its status, but one that is cut off misses new ones. */

@@ -42,7 +42,7 @@ public enum Liveness {
     if (answers.stream().anyMatch(a -> hosts.contains(a.host()) && speaksTls(a))) {
       return SPEAKS_TLS;
     }
-    if (metrics.connected(id)) {
+    if (metrics.connected(id, seen.view().latest().leaderId())) {
       return CONNECTED;
     }
     if (member.node() != null) {

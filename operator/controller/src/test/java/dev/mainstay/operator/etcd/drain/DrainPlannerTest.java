@@ -121,6 +121,15 @@ class DrainPlannerTest {
                     .pass(120),
             "cp-2 Released; [cp-2]; [cp-3 PermitTaken]"),
         row(
+            "only the leader can tell that a member is silent",
+            3,
+            c -> {
+              c.keepThirdActive().drain("cp-2", "cp-3").pass(10);
+              c.sim.links.unreadable.add(0);
+              c.member("cp-3", Fate.HIDDEN).pass(120);
+            },
+            "cp-2 Released; [cp-2]; [cp-3 PermitTaken]"),
+        row(
             "a second node dies during the drain",
             3,
             c -> c.drain("cp-2").pass(6).switchOff("cp-3").pass(4),

@@ -210,7 +210,7 @@ public final class SimulatedEtcd {
             .filter(i -> takesPart(fates.get(i)) || fates.get(i) == Fate.LEARNER)
             .boxed()
             .toList();
-    var pages = disks.addTo(links.pages(now, connected));
+    var pages = disks.addTo(links.pages(now, connected, (int) leader() - 1));
     return new Round(
         now,
         nodes,

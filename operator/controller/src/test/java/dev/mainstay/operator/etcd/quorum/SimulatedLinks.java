@@ -93,15 +93,19 @@ public final class SimulatedLinks {
   }
 
   /** The pages that a prober has at this time. It reads them in every second round. */
-  Map<Long, Reading> pages(Instant now, List<Integer> connected) {
+  Map<Long, Reading> pages(Instant now, List<Integer> connected, int leader) {
     long before = millis;
     millis = Duration.between(SimulatedEtcd.START, now).toMillis();
     pages.keySet().removeIf(id -> !connected.contains((int) (id - 1)));
     for (int member : connected) {
       Map<Long, Long> sent = new HashMap<>();
+      Map<Long, Long> answers = new HashMap<>();
       for (int peer : connected) {
         if (peer != member && !refused.contains(Link.of(member, peer))) {
           sent.put(peer + 1L, bytes(member, peer, millis));
+          if (member == leader && arrives(peer, member)) {
+            answers.put(peer + 1L, millis);
+          }
           long news = bytes(peer, member, millis) - bytes(peer, member, before);
           if (queued.containsKey(List.of(peer, member))) {
             news /= 2;
@@ -110,7 +114,7 @@ public final class SimulatedLinks {
           received.merge(member, arrives(peer, member) ? news : 0, Long::sum);
         }
       }
-      var traffic = new Traffic(sent, Map.of(), received.getOrDefault(member, 0L));
+      var traffic = new Traffic(sent, answers, received.getOrDefault(member, 0L));
       Set<Long> active = new HashSet<>(sent.keySet());
       active.addAll(alwaysActive);
       var page = new MemberMetrics(member + 1, Map.of(), 0, active, traffic);

@@ -51,7 +51,7 @@ class RecommenderTest {
   void trafficDecidesWhenTheOthersCallTheOrphanActiveForEver(Fate fate, boolean removed) {
     // Given
     cluster = orphan();
-    cluster.parts.forEach(part -> part.joined = true);
+    cluster.peersStayActive = true;
     cluster.part(4).fate = fate;
     cluster.part(4).hidden = Failure.TIMEOUT;
 

@@ -74,9 +74,6 @@ public final class SimulatedRounds {
     public long index = 1_000_000;
     public Space space = new Space(50L << 20, 50L << 20, 2L << 30);
 
-    /** Whether it calls every peer active for ever, as etcd does after it has joined a cluster. */
-    public boolean joined;
-
     private long bytesSent;
     private @Nullable MemberMetrics page;
 
@@ -228,12 +225,8 @@ public final class SimulatedRounds {
             received.keySet().stream()
                 .filter(j -> peersStayActive || running.contains(j.intValue()))
                 .collect(Collectors.toSet());
-        Map<Long, Long> sent =
-            peers.stream().collect(Collectors.toMap(j -> j, _ -> part(i).bytesSent));
-        long heartbeats = received.size() * part(i).bytesSent;
-        var traffic = new Traffic(sent, counters ? received : Map.of(), heartbeats);
-        Set<Long> active = part(i).joined ? received.keySet() : peers;
-        var page = new MemberMetrics(i, Map.of(), part(i).measuredQuota, active, traffic);
+        var traffic = new Traffic(Map.of(), counters ? received : Map.of(), 0);
+        var page = new MemberMetrics(i, Map.of(), part(i).measuredQuota, peers, traffic);
         pages.add(page);
         if (part(i).page != null) {
           measured.add(part(i).page);
