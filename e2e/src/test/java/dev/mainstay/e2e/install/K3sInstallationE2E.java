@@ -76,11 +76,14 @@ class K3sInstallationE2E {
   }
 
   private void installChart(K3sContainer k3s) throws IOException {
+    String[] image = Mainstay.IMAGE.split(":", 2);
     new Helm(Checkout.root().resolve("helm/mainstay"))
         .install()
         .withName("mainstay")
         .withNamespace(Mainstay.NAMESPACE)
         .createNamespace()
+        .set("image.repository", image[0])
+        .set("image.tag", image[1])
         .withKubeConfig(Files.writeString(folder.resolve("kubeconfig"), k3s.getKubeConfigYaml()))
         .call();
     run(

@@ -144,6 +144,7 @@ class ExternalEtcdE2E {
     Mainstay mainstay = SharedCluster.settled();
     KubeadmCluster cluster = mainstay.cluster();
     var guard = new DrainGuard(mainstay, "ext-guard");
+    new DrainGuard(mainstay).turnOff(); // only the oldest EtcdTopology with a guard has it
     try (ExternalEtcd etcd = stage.start("guard", 3);
         ExternalTopology _ = stage.watch("guard", etcd)) {
       // Given
@@ -176,6 +177,7 @@ class ExternalEtcdE2E {
       }
     } finally {
       cluster.nodes().forEach(node -> Drain.uncordon(cluster, node));
+      mainstay.changeTopology("{disruption: null}");
     }
     guard.awaitObjects("nothing is left of the guard", List::isEmpty);
   }
