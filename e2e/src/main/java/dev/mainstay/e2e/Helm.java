@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.testcontainers.utility.DockerImageName;
 
 /**
  * Installs and removes a chart of Mainstay with the helm program, as users do.
@@ -50,20 +52,25 @@ public record Helm(KubeadmCluster cluster, String namespace, Path chart, String 
                     "4m"),
                 Stream.concat(
                     wait ? Stream.of("--wait") : Stream.empty(),
-                    Stream.concat(image(Mainstay.IMAGE), Stream.of(values))
-                        .flatMap(value -> Stream.of("--set", value))))
+                    withImage(Mainstay.IMAGE, values).flatMap(value -> Stream.of("--set", value))))
             .toArray(String[]::new));
   }
 
   /** The values that name an image. A test can override each of them. */
-  public static Stream<String> image(String name) {
-    int colon = name.lastIndexOf(':');
-    return Stream.of("operator", "dataplane")
-        .flatMap(
-            part ->
-                Stream.of(
-                    part + ".image.repository=" + name.substring(0, colon),
-                    part + ".image.tag=" + name.substring(colon + 1)));
+  public static Map<String, String> image(String name) {
+    var image = DockerImageName.parse(name);
+    return Map.of(
+        "operator.image.repository", image.getUnversionedPart(),
+        "operator.image.tag", image.getVersionPart(),
+        "dataplane.image.repository", image.getUnversionedPart(),
+        "dataplane.image.tag", image.getVersionPart());
+  }
+
+  /** Arguments of {@code --set}: those for the image, and then the given ones. */
+  static Stream<String> withImage(String name, String... values) {
+    return Stream.concat(
+        image(name).entrySet().stream().map(value -> value.getKey() + "=" + value.getValue()),
+        Stream.of(values));
   }
 
   /** Does not wait. The first revision is 1. */

@@ -5,7 +5,6 @@ import dev.mainstay.e2e.lab.LabException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /**
  * The version whose chart and image {@code e2e/lab/previous.sh} has made.
@@ -36,9 +35,7 @@ public record PreviousVersion(String commit, String version) {
   /** {@code values}: one {@code --set} argument each. */
   public Mainstay install(KubeadmCluster cluster, String... values) {
     return Mainstay.installFrom(
-        chart(),
-        cluster,
-        Stream.concat(Helm.image(image()), Stream.of(values)).toArray(String[]::new));
+        chart(), cluster, Helm.withImage(image(), values).toArray(String[]::new));
   }
 
   public String tag() {

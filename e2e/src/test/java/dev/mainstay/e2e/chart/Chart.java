@@ -52,9 +52,7 @@ public final class Chart {
             .withName("mainstay")
             .withNamespace(namespace)
             .withKubeVersion("1.31.0");
-    dev.mainstay.e2e.Helm.image(Mainstay.IMAGE)
-        .map(value -> value.split("=", 2))
-        .forEach(pair -> command.set(pair[0], pair[1]));
+    dev.mainstay.e2e.Helm.image(Mainstay.IMAGE).forEach(command::set);
     values.forEach(command::set);
     // The result is null if there is no object.
     return documents(Objects.toString(command.call(), ""));

@@ -76,16 +76,16 @@ class K3sInstallationE2E {
   }
 
   private void installChart(K3sContainer k3s) throws IOException {
-    String[] image = Mainstay.IMAGE.split(":", 2);
-    new Helm(Checkout.root().resolve("helm/mainstay"))
-        .install()
-        .withName("mainstay")
-        .withNamespace(Mainstay.NAMESPACE)
-        .createNamespace()
-        .set("image.repository", image[0])
-        .set("image.tag", image[1])
-        .withKubeConfig(Files.writeString(folder.resolve("kubeconfig"), k3s.getKubeConfigYaml()))
-        .call();
+    var install =
+        new Helm(Checkout.root().resolve("helm/mainstay"))
+            .install()
+            .withName("mainstay")
+            .withNamespace(Mainstay.NAMESPACE)
+            .createNamespace()
+            .withKubeConfig(
+                Files.writeString(folder.resolve("kubeconfig"), k3s.getKubeConfigYaml()));
+    dev.mainstay.e2e.Helm.image(Mainstay.IMAGE).forEach(install::set);
+    install.call();
     run(
         k3s,
         "kubectl",

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testcontainers.utility.DockerImageName;
 
 /**
  * What administrators and their tools do to a control plane: a bad upgrade, a play that reboots
@@ -219,11 +220,13 @@ class ProtectionE2E {
     // Given an administrator's kubeconfig that names the lost address
     var guide = new Guide(cluster);
     LabNode node = guide.nodeWithChart();
+    var image = DockerImageName.parse(Mainstay.IMAGE);
     cluster.write(
         node,
         Map.of(
             "/values.yaml",
-            "image: {repository: %s, tag: %s}\n".formatted((Object[]) Mainstay.IMAGE.split(":", 2)),
+            "image: {repository: %s, tag: %s}\n"
+                .formatted(image.getUnversionedPart(), image.getVersionPart()),
             "/etc/lab/admin.conf",
             cluster.kubeconfig(server())));
     String steps =
