@@ -23,6 +23,7 @@ class ManifestE2E {
   private static final String OPERATOR = "kubectl -n mainstay-system get ds mainstay-operator";
   private static final String GET_ALL =
       "kubectl get -f mainstay-operator.yaml -f mainstay-resources.yaml";
+  private static final String KEEP = "kubectl get etcdtopo main -o jsonpath={.spec.backup.keep}";
   private static final String HEALTH_CHECK = "-n mainstay-system secret mainstay-health-check";
 
   @TempDir private Path folder;
@@ -50,8 +51,13 @@ class ManifestE2E {
 
       // When a field was changed since, then
       run("kubectl patch etcdtopo main --type merge -p '{\"spec\": {\"backup\": {\"keep\": 20}}}'");
+      run(block("Apply the manifests"));
+      assertThat(run(KEEP)).isEqualTo("20");
+
+      // When the file has another value for it, then
+      run("sed -i 's/^spec: {}/spec: {backup: {keep: 5}}/' mainstay-resources.yaml");
       assertThat(attempt(block("Apply the manifests")).stderr()).contains("conflict");
-      assertThat(run("kubectl get etcdtopo main -o jsonpath={.spec.backup.keep}")).isEqualTo("20");
+      assertThat(run(KEEP)).isEqualTo("20");
 
       // When the image is upgraded, then
       write(IMAGE);
