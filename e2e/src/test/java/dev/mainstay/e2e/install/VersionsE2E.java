@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +71,7 @@ class VersionsE2E {
 
   @Test
   void workerReachesApiAfterHolderIsKilled() {
-    try (Scene scene = Scene.begin(mainstay)) {
+    try (Scene scene = Scene.lightlyProbed(mainstay)) {
       // When
       scene.powerOff(List.of(scene.holder()));
 
@@ -87,7 +88,7 @@ class VersionsE2E {
     // Given
     assertThat(Conditions.find(mainstay.endpoint(), "ColdStartSafe"))
         .hasValueSatisfying(c -> assertThat(c.status()).as(c.message()).isEqualTo("True"));
-    try (Scene scene = Scene.begin(mainstay)) {
+    try (Scene scene = Scene.lightlyProbed(mainstay)) {
       // When
       scene.powerOff(cluster.nodes());
       scene.powerOn(cluster.nodes());
@@ -146,8 +147,19 @@ class VersionsE2E {
       assertThat(mainstay.kernelHolders(cluster.nodes())).hasSize(1);
     } finally {
       taint(TAINT + "-");
-      var _ = Mainstay.install(cluster);
+      installAgain();
     }
+  }
+
+  /** Without an operator, the status keeps its last values, so they prove nothing. */
+  private static void installAgain() {
+    var outdated = mainstay.endpoint().getStatus().probe();
+    var _ =
+        Mainstay.install(cluster)
+            .awaitEndpoint(
+                "the new operator has written the status",
+                LONG,
+                e -> !Objects.equals(outdated, e.getStatus().probe()));
   }
 
   private static void taint(String taint) {

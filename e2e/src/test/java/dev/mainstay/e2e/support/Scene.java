@@ -36,6 +36,7 @@ public final class Scene implements AutoCloseable {
   public static final Duration ADVERTISEMENT_INTERVAL = Duration.ofMillis(100);
 
   private static final Duration QUIET = Duration.ofSeconds(3);
+  private static final Duration LIGHT_PACE = Duration.ofMillis(100);
 
   private final Mainstay mainstay;
   private final OutageProbe probe;
@@ -49,8 +50,18 @@ public final class Scene implements AutoCloseable {
     this.mainstay = mainstay;
     this.addresses = AddressWatch.start(mainstay.cluster(), mainstay.virtualIp());
     this.neighbour = NeighbourWatch.start(mainstay.virtualIp());
-    this.probe = client.apply(OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT)).start();
-    this.holder = mainstay.holder();
+    OutageProbe started = null;
+    try {
+      started = client.apply(OutageProbe.to(mainstay.virtualIp(), Mainstay.PORT)).start();
+      this.holder = mainstay.holder();
+    } catch (RuntimeException e) {
+      // Nobody can close this scene, and its probe would load the clusters of all later tests.
+      Optional.ofNullable(started).ifPresent(OutageProbe::close);
+      neighbour.close();
+      var _ = addresses.stop();
+      throw e;
+    }
+    this.probe = started;
   }
 
   /** For faults that move the address. A lost SYN counts as a failure. */
@@ -73,8 +84,12 @@ public final class Scene implements AutoCloseable {
 
   /** The same with more settings for the probe. */
   public static Scene lightlyProbed(UnaryOperator<OutageProbe.Builder> settings) {
-    return new Scene(
-        SharedCluster.settled(), client -> settings.apply(client.every(Duration.ofMillis(100))));
+    return new Scene(SharedCluster.settled(), client -> settings.apply(client.every(LIGHT_PACE)));
+  }
+
+  /** The same in a healthy cluster of the caller. */
+  public static Scene lightlyProbed(Mainstay mainstay) {
+    return new Scene(mainstay, client -> client.every(LIGHT_PACE));
   }
 
   /**
