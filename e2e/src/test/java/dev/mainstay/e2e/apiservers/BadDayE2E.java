@@ -206,7 +206,11 @@ class BadDayE2E {
     assertThat(endpoint.getStatus().conditions()).noneMatch(c -> c.status().equals("True"));
     mainstay.awaitEtcdState("Unknown", limit);
     JsonNode etcd = mainstay.etcd().path("status");
-    assertThat(etcd.path("conditions").findValuesAsText("status")).doesNotContain("True");
+    assertThat(etcd.path("conditions"))
+        .filteredOn(c -> c.path("status").asText().equals("True"))
+        .extracting(c -> c.path("type").asText())
+        .as("only the verdict on a past backup stays")
+        .isSubsetOf("BackupRestorable");
     assertThat(etcd.path("summary").asText()).contains("webhook", "127.0.0.1:9430");
     assertThat(etcd.at("/disruption/nodes")).isEmpty();
     assertThat(etcd.findValuesAsText("safeToDisrupt")).containsOnly("false");
