@@ -53,7 +53,9 @@ class FullNodesE2E {
     KubeadmCluster cluster = mainstay.cluster();
     var failures = new PartialFailures(mainstay);
     mainstay.awaitSettled(3, 1, LONG);
-    mainstay.change("{\"loadBalancer\":{\"maxConnections\":" + LIMIT + "}}");
+    // A standby can be filled only at its own address.
+    mainstay.change(
+        "{\"loadBalancer\":{\"maxConnections\":" + LIMIT + ",\"closeRedirectPort\":false}}");
     Waiting.until("the limit is rolled out", Duration.ofMinutes(8), PAUSE, mainstay::rolledOut);
     LabNode holder = mainstay.holder();
     String token = HeldWatches.token(cluster);
