@@ -354,8 +354,7 @@ public final class Mainstay {
   }
 
   private static Optional<Failover> lastWitnessed(ControlPlaneEndpoint endpoint) {
-    return Failovers.last(endpoint)
-        .filter(f -> !Arrays.asList(f.from(), f.to()).containsAll(f.observers()));
+    return Failovers.last(endpoint).filter(f -> !Failovers.witnesses(f).isEmpty());
   }
 
   /** Waits until etcd can lose this many more members, and returns how long that took. */

@@ -19,13 +19,12 @@ import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.RequiresDocker;
 import dev.mainstay.e2e.lab.Waiting;
-import dev.mainstay.e2e.support.RealTime;
 import dev.mainstay.e2e.support.Scene;
 import dev.mainstay.e2e.support.SharedCluster;
+import dev.mainstay.e2e.support.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,12 +43,13 @@ class FailoverE2E {
 
   @Test
   void resourceReportsOutageOfDeadHolder() {
-    assertReportedOutageMatchesProbe(() -> {});
+    assertReportedOutageMatchesProbe();
   }
 
   @Test
   void resourceReportsOutageWhenLeaderDiesWithHolder() {
-    assertReportedOutageMatchesProbe(() -> bringLeaderTo(mainstay.holder()));
+    bringLeaderTo(mainstay.holder());
+    assertReportedOutageMatchesProbe();
   }
 
   @Test
@@ -119,39 +119,22 @@ class FailoverE2E {
   }
 
   /**
-   * Kills the holder after {@code given}. Asserts that the resource reports the same outage as the
-   * probe measured. {@link #killHolder} asserts that the address moved and is reported correctly.
+   * Kills the holder. Asserts that the resource reports the move from it to the node that has the
+   * address, with the same outage as the probe measured, and that no two nodes had the address for
+   * long.
    */
-  private void assertReportedOutageMatchesProbe(Runnable given) {
-    var told = new AtomicReference<Failover>();
-    given.run();
-
-    // When
-    OutageReport seen = killHolder(told);
-    System.out.println("node kill: " + seen.summary());
-
-    // Then
-    Integer reported = told.get().outageMillis();
-    assertThat(reported != null && seen.confirms(reported))
-        .as("resource: %s; probe: %s, lead %d ms", told.get(), seen.summary(), seen.leadMillis())
-        .isTrue();
-  }
-
-  /**
-   * Asserts that the resource reports the move from the dead holder to the node that has the
-   * address, and that no two nodes had the address for long.
-   */
-  private OutageReport killHolder(AtomicReference<Failover> entry) {
+  private void assertReportedOutageMatchesProbe() {
     LabNode holder = mainstay.holder();
     long known = Failovers.total(mainstay.endpoint());
     AddressWatch addresses = AddressWatch.start(cluster, mainstay.virtualIp());
     OutageReport seen;
-    try (var _ = RealTime.operator(cluster, cluster.others(holder));
+    try (var witnesses = new Witnesses(cluster, cluster.others(holder), mainstay.virtualIp());
         OutageProbe probe = probe()) {
       addresses.gone(holder, cluster.faults().killNode(holder));
       // We call kubectl only after the failover, because until then the nodes need the CPU.
       probe.awaitQuiet(Duration.ofSeconds(3), Duration.ofMinutes(1));
       seen = probe.stop();
+      System.out.println("node kill: " + seen.summary());
       Failover told = mainstay.awaitFailover(known, LONG);
       System.out.printf(
           "on the resource: %d ms, %s to %s, %s%n",
@@ -160,7 +143,8 @@ class FailoverE2E {
       assertThat(told.to()).isNotEqualTo(holder.name());
       assertThat(told.cause()).isEqualTo("NodeSilent");
       assertThat(mainstay.kernelHolders(cluster.others(holder))).containsExactly(told.to());
-      entry.set(told);
+      witnesses.assertOutage(
+          told, seen::confirms, seen.summary() + ", lead " + seen.leadMillis() + " ms");
     } finally {
       cluster.faults().startNode(holder);
       addresses.begin(holder);
@@ -168,7 +152,6 @@ class FailoverE2E {
     }
     whole();
     assertOneHolder(addresses.stop(), seen);
-    return seen;
   }
 
   /** Asserts this for the whole time from before the kill until the node is back. */

@@ -23,9 +23,9 @@ import dev.mainstay.e2e.services.ServiceProbe;
 import dev.mainstay.e2e.services.Services;
 import dev.mainstay.e2e.services.WebPods;
 import dev.mainstay.e2e.services.WebService;
-import dev.mainstay.e2e.support.RealTime;
 import dev.mainstay.e2e.support.Scene;
 import dev.mainstay.e2e.support.SharedCluster;
+import dev.mainstay.e2e.support.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -118,14 +118,17 @@ class DualStackE2E {
     LabNode target = cluster.others(ipv6.holder()).getFirst();
     Instant before = Instant.now();
 
-    try (var _ = RealTime.operator(cluster, cluster.controlPlaneNodes());
+    try (var witnesses = new Witnesses(cluster, cluster.controlPlaneNodes(), ipv6.address());
         OutageProbe probe = Ipv6Address.patientClient(ipv6.address())) {
       // When
       mainstay.requestSwitchover(target);
 
       // Then
-      assertThat(ipv6.awaitMove(before, target).cause()).isEqualTo("Requested");
-      Ipv6Address.assertOnlyRequestsInFlightFailed(probe.stop());
+      var told = ipv6.awaitMove(before, target);
+      OutageReport seen = probe.stop();
+      assertThat(told.cause()).isEqualTo("Requested");
+      witnesses.assertOutage(told, outage -> outage >= 0, seen.summary());
+      Ipv6Address.assertOnlyRequestsInFlightFailed(seen);
     }
     assertThat(ipv6.holder()).isEqualTo(target);
     Ipv6Address.assertIsNoSource(cluster, ipv6.holder());

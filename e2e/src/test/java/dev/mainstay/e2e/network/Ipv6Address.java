@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpoint;
 import dev.mainstay.api.v1alpha1.ControlPlaneEndpointStatus.Failover;
 import dev.mainstay.e2e.Conditions;
+import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.clients.Ending;
 import dev.mainstay.e2e.clients.RealClients;
@@ -17,7 +18,7 @@ import dev.mainstay.e2e.lab.LabNode;
 import dev.mainstay.e2e.lab.OutageProbe;
 import dev.mainstay.e2e.lab.OutageReport;
 import dev.mainstay.e2e.lab.Waiting;
-import dev.mainstay.e2e.support.RealTime;
+import dev.mainstay.e2e.support.Witnesses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -127,14 +128,13 @@ record Ipv6Address(Mainstay mainstay, String endpoint, String address) {
     List<LabNode> others = cluster().others(holder);
     // The last node has the lowest priority, so its client is not on the next holder.
     LabNode client = others.getLast();
-    Instant before;
-    try (var _ = RealTime.operator(cluster(), others);
+    try (var witnesses = new Witnesses(cluster(), others, address);
         var clients = RealClients.on(cluster(), client, address, Mainstay.PORT, client);
         OutageProbe probe = lightProbe(address).start()) {
       Watch watch = clients.quietWatch(clients.connect(Route.HOST));
       clients.awaitSteady();
 
-      before = cluster().faults().killNode(holder, clients::faultBegan).minusSeconds(2);
+      Instant before = cluster().faults().killNode(holder, clients::faultBegan).minusSeconds(2);
 
       boolean served = probe.awaitQuiet(QUIET, LIMIT);
       OutageReport seen = probe.stop();
@@ -143,19 +143,24 @@ record Ipv6Address(Mainstay mainstay, String endpoint, String address) {
       assertThat(clients.awaitWorking(LIMIT)).as("the watch gets events again").isTrue();
       System.out.println("  watch: " + clients.gap(watch).text());
       assertThat(watch.ending()).isEqualTo(Ending.RESET);
+
+      Failover told = awaitMove(before, holderAmong(others));
+      assertThat(told.from()).isEqualTo(holder.name());
+      assertThat(told.cause()).isEqualTo("NodeSilent");
+      witnesses.assertOutage(told, outage -> outage > 0, seen.summary());
     }
-    Failover told = awaitMove(before, holderAmong(others));
-    assertThat(told.from()).isEqualTo(holder.name());
-    assertThat(told.cause()).isEqualTo("NodeSilent");
-    assertThat(told.outageMillis()).isPositive();
   }
 
-  /** Waits until the status has a move of this address with its outage, and returns it. */
+  /** Waits until the status has a move of this address that a third node saw, and returns it. */
   Failover awaitMove(Instant after, LabNode to) {
     ControlPlaneEndpoint seen =
         mainstay.awaitEndpoint(
             endpoint,
-            "the move of " + address + " to " + to.name() + " is on the resource with its outage",
+            "the move of "
+                + address
+                + " to "
+                + to.name()
+                + " is on the resource, seen from a third node",
             LIMIT,
             e -> move(e, after, to).isPresent());
     return move(seen, after, to).orElseThrow();
@@ -166,7 +171,7 @@ record Ipv6Address(Mainstay mainstay, String endpoint, String address) {
         .flatMap(status -> Stream.ofNullable(status.history()))
         .flatMap(List::stream)
         .filter(f -> f.address().equals(address) && f.to().equals(to.name()))
-        .filter(f -> Instant.parse(f.at()).isAfter(after) && f.outageMillis() != null)
+        .filter(f -> Instant.parse(f.at()).isAfter(after) && !Failovers.witnesses(f).isEmpty())
         .findFirst();
   }
 

@@ -28,8 +28,8 @@ public final class RealTime implements AutoCloseable {
     return new RealTime(cluster, List.of(node), "pgrep -x haproxy");
   }
 
-  /** For a test that needs an outage: a replica that waits for the CPU reports "not measured". */
-  public static RealTime operator(KubeadmCluster cluster, List<LabNode> nodes) {
+  /** A replica that waits for the CPU reports "not measured"; see {@link Witnesses}. */
+  static RealTime operator(KubeadmCluster cluster, List<LabNode> nodes) {
     return new RealTime(cluster, nodes, "pgrep -f '^/opt/java/bin/java .*mainstay-operator.jar'");
   }
 
