@@ -164,8 +164,19 @@ class DualStackE2E {
       cluster.faults().plugWithoutIpv6(backup);
 
       // Then
-      awaitMessage(
-          "main", backup.name() + " lacks " + backup.address(Family.IPV6), "keep_addr_on_down");
+      String lacks = backup.name() + " lacks " + backup.address(Family.IPV6);
+      var _ =
+          mainstay.awaitEndpoint(
+              "a warning says that " + lacks,
+              LIMIT,
+              e ->
+                  Stream.ofNullable(e.getStatus().warnings())
+                      .flatMap(List::stream)
+                      .filter(w -> w.reason().equals("SourceAddressLost"))
+                      .anyMatch(
+                          w ->
+                              w.message().contains(lacks)
+                                  && w.message().contains("keep_addr_on_down")));
       for (OutageReport seen : List.of(first.stop(), second.stop())) {
         // The backup's API server was cut off for a moment, with its requests in flight.
         assertThat(seen.outages()).as(seen.summary()).allMatch(OutageReport.Outage::over);
