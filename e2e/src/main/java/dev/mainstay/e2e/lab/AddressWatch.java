@@ -38,15 +38,10 @@ public final class AddressWatch {
 
   /** Starts the watch on a node that was added or started again. */
   public void begin(LabNode node) {
+    String family = Family.of(address).ipOption();
+    new NodeProcess(cluster, node, log).start("ip -ts -o %s monitor address".formatted(family));
     String script =
-        """
-        [ ! -f %1$s.pid ] || kill "$(cat %1$s.pid)" 2>/dev/null
-        setsid ip -ts -o %3$s monitor address >%1$s 2>&1 </dev/null &
-        echo $! >%1$s.pid
-        sleep 0.2
-        ip %3$s -o addr show to %2$s | grep -v ": lo " || true
-        """
-            .formatted(log, address, Family.of(address).ipOption());
+        "sleep 0.2; ip %s -o addr show to %s | grep -v ': lo ' || true".formatted(family, address);
     ExecResult result = cluster.exec(node, "sh", "-c", script);
     changes.add(
         new AddressTimeline.Change(
@@ -100,7 +95,6 @@ public final class AddressWatch {
   }
 
   private String endLog(LabNode node) {
-    String script = "cat %1$s; kill \"$(cat %1$s.pid)\"".formatted(log);
-    return cluster.exec(node, "sh", "-c", script).stdout();
+    return new NodeProcess(cluster, node, log).end().stdout();
   }
 }

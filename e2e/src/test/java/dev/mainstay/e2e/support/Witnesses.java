@@ -7,6 +7,9 @@ import dev.mainstay.e2e.Failovers;
 import dev.mainstay.e2e.Mainstay;
 import dev.mainstay.e2e.lab.KubeadmCluster;
 import dev.mainstay.e2e.lab.LabNode;
+import dev.mainstay.e2e.lab.NodeProcess;
+import dev.mainstay.e2e.lab.Waiting;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -26,7 +29,8 @@ public final class Witnesses implements AutoCloseable {
   /** Longer than the outages of these tests. */
   private static final long OUTAGE_MILLIS = 1000;
 
-  private static final String CAPTURE = "/run/lab-probes";
+  /** A replica that is no later than this has kept its pace. */
+  private static final long LATE_MILLIS = 10;
 
   private final KubeadmCluster cluster;
   private final List<LabNode> nodes;
@@ -35,18 +39,18 @@ public final class Witnesses implements AutoCloseable {
   public Witnesses(KubeadmCluster cluster, List<LabNode> nodes, String address) {
     this.cluster = cluster;
     this.nodes = nodes;
-    String script =
-        """
-        : >"$0"
-        setsid tcpdump -lpntt -i eth0 -Q out "tcp and dst host $1 and not port $2" >>"$0" 2>&1 </dev/null &
-        echo $! >"$0.pid"
-        for _ in $(seq 100); do grep -q '^listening' "$0" && exit; sleep 0.1; done
-        cat "$0" >&2; exit 1
-        """;
+    String tcpdump =
+        "timeout 1800 tcpdump -lpntt -i eth0 -Q out 'tcp and dst host %s and not port %d'"
+            .formatted(address, Mainstay.PORT);
     for (LabNode node : nodes) {
-      cluster
-          .exec(node, "sh", "-c", script, CAPTURE, address, String.valueOf(Mainstay.PORT))
-          .orThrow("tcpdump on " + node.name());
+      capture(node).start(tcpdump);
+      var _ =
+          Waiting.untilSeen(
+              "tcpdump listens on " + node.name(),
+              Duration.ofSeconds(10),
+              Duration.ofMillis(100),
+              capture(node)::output,
+              output -> output.contains("listening on"));
     }
     realTime = RealTime.operator(cluster, nodes);
   }
@@ -60,7 +64,7 @@ public final class Witnesses implements AutoCloseable {
     }
     List<Long> pauses =
         Failovers.witnesses(told).stream()
-            .map(node -> cluster.exec(cluster.node(node), "cat", CAPTURE).orThrow("cat " + CAPTURE))
+            .map(node -> capture(cluster.node(node)).output())
             .map(capture -> longestPause(capture, Instant.parse(told.at()).toEpochMilli()))
             .toList();
     System.out.println("the outage is not measured; the witnesses paused for " + pauses + " ms");
@@ -70,7 +74,11 @@ public final class Witnesses implements AutoCloseable {
         .allMatch(pause -> pause >= LONG_PAUSE_MILLIS);
   }
 
-  /** The longest time between two new connections that overlaps an outage. All in milliseconds. */
+  /**
+   * The longest time between two new connections that overlaps an outage, or 0. The replica's usual
+   * interval before the outage is no pause: it is 250 ms on the node that expects the address next.
+   * All in milliseconds.
+   */
   static long longestPause(String capture, long outageBegan) {
     long[] starts =
         capture
@@ -78,20 +86,31 @@ public final class Witnesses implements AutoCloseable {
             .filter(line -> line.contains("Flags [S]"))
             .mapToLong(line -> Math.round(Double.parseDouble(line.split(" ", 2)[0]) * 1000))
             .toArray();
+    long[] before =
+        IntStream.range(1, starts.length)
+            .filter(i -> starts[i] < outageBegan)
+            .mapToLong(i -> starts[i] - starts[i - 1])
+            .sorted()
+            .toArray();
+    long usual = before.length == 0 ? 0 : before[before.length / 2];
     return IntStream.range(1, starts.length)
         .filter(i -> starts[i] >= outageBegan && starts[i - 1] <= outageBegan + OUTAGE_MILLIS)
         .mapToLong(i -> starts[i] - starts[i - 1])
+        .filter(gap -> gap > usual + LATE_MILLIS)
         .max()
         .orElse(0);
   }
 
   @Override
   public void close() {
-    realTime.close();
-    for (LabNode node : nodes) {
-      cluster
-          .exec(node, "sh", "-c", "kill \"$(cat \"$0.pid\")\"", CAPTURE)
-          .orThrow("ending tcpdump on " + node.name());
+    try (var _ = realTime) {
+      for (LabNode node : nodes) {
+        var _ = capture(node).end().orThrow("ending tcpdump on " + node.name());
+      }
     }
+  }
+
+  private NodeProcess capture(LabNode node) {
+    return new NodeProcess(cluster, node, "/run/lab-probes");
   }
 }

@@ -20,10 +20,12 @@ class WitnessesTest {
       textBlock =
           """
           no connection,        '',                      0
-          steady,               9.975 10.000 10.025,     25
+          steady,               9.950 9.975 10.000,      0
+          steady and slow,      9.6 9.85 10.1 10.125,    0
+          slow and paused,      9.6 9.85 10.25 10.275,   400
           pause over its start, 9.900 10.080 10.100,     180
           pause within it,      10.000 10.025 10.325,    300
-          pause before it,      9.000 9.990 10.015,      25
+          pause before it,      8.9 8.925 8.95 9.99 10.015, 0
           pause after it,       10.990 11.015 12.000,    25
           """)
   void onlyPausesAtTheOutageCount(String name, String seconds, long pause) {
